@@ -7,4 +7,4 @@ export { getSlideKind, readSlide, readTheme } from './src/pptx/dom/read-slide.ts
 export { HIDE_CONTENT_CSS, HIDE_TEXT_CSS } from './src/pptx/hide-css.ts'
 export { ANSWER_SUFFIX, listPageNotes, splitNotes } from './src/pptx/split-notes.ts'
 export type { Box, MediaFile, PptxSlide, PptxTheme, Shape, SlideKind } from './src/pptx/types.ts'
-export { removeInvalidXml } from './src/pptx/xml/text-xml.ts'
+export { MAX_LINK_LENGTH, removeInvalidXml } from './src/pptx/xml/text-xml.ts'

@@ -107,6 +107,64 @@ it('keeps the text around formulas editable, embeds a GIF, and asks a question b
   expect(lettered).toHaveLength(8)
 })
 
+const LONG_URL = `https://example.org/${'a'.repeat(1981)}`
+const VIEWERS_ARTICLE = `---
+title: Viewers
+lang: en
+---
+
+## Links
+
+### Lengths
+
+- [Too long](${LONG_URL})
+- [Too long once encoded](https://example.org/?${'|'.repeat(700)})
+- [Fits](${LONG_URL.slice(0, -1)})
+
+### Photo
+
+[![A pond](photo.jpg)](${LONG_URL})
+
+## Media
+
+### Clip
+
+![A clip](clip.webm){loop=true muted=true}
+
+### Label
+
+![A label](label.drawing.svg)
+`
+
+it('writes links, videos and labels that work in other viewers', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'podium-pptx-'))
+  onTestFinished(() => rm(folder, { recursive: true, force: true }))
+  await writeFile(join(folder, 'a.md'), VIEWERS_ARTICLE)
+  await writeFile(
+    join(folder, 'label.drawing.svg'),
+    '<svg viewBox="0 0 868 330"><text x="400" y="160">1111</text></svg>',
+  )
+  await copyFile(resolveProjectPath('scripts/layout-gallery.jpg'), join(folder, 'photo.jpg'))
+  await copyFile(resolveProjectPath('tests/fixtures/media-metadata/clip.webm'), join(folder, 'clip.webm'))
+
+  const { stderr } = await spawnCommand(process.execPath, [PODIUM_CLI, 'export', join(folder, 'a.md'), '--format=pptx'])
+  const { slides } = readPptx(await readFile(join(folder, 'a.pptx')))
+  const findSlide = (title: string) => slides.find(slide => slide.title === title)!
+
+  expect(findSlide('Lengths').body).toEqual(['Too long', 'Too long once encoded', 'Fits'])
+  expect(findSlide('Lengths').links).toEqual([LONG_URL.slice(0, -1)])
+  expect(findSlide('Photo').links).toEqual([])
+  expect(stderr.match(/a\.md:\d+: notice: the link to .* isn't clickable/g)).toHaveLength(3)
+
+  expect(readAttributes(findSlide('Links').root, 'a:overrideClrMapping', 'hlink')).toEqual(['lt1'])
+  expect(findSlide('Clip').videos).toEqual([{ alt: 'A clip', loops: true, isMuted: true }])
+
+  // Arial's digits are 0.556 em wide, and Inter's 1 is much narrower. A hundredth of a point is 127 EMU.
+  const label = findAll(findSlide('Label').root, 'p:sp').find(shape => shape.textContent === '1111')!
+  const size = Number(readAttributes(label, 'a:rPr', 'sz')[0]) * 127
+  expect(Number(readAttributes(label, 'a:ext', 'cx')[0])).toBeGreaterThan(4 * 0.556 * size)
+})
+
 const PICTURES_ARTICLE = `---
 title: Pictures
 lang: en

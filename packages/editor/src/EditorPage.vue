@@ -94,10 +94,14 @@ async function downloadPptx(withNotes: boolean) {
   pptxWarning.value = undefined
   try {
     const { savePptx } = await import('./save-pptx.ts')
-    const { incomplete, withImages } = await savePptx({ withNotes })
+    const { incomplete, withImages, withLongLinks } = await savePptx({ withNotes })
     const describe = (key: string, slides: number[]) =>
       slides.length > 0 ? [translate(key, { count: slides.length, slides: slides.join(', ') })] : []
-    pptxWarning.value = [...describe('pptx-incomplete', incomplete), ...describe('pptx-images', withImages)].join(' ')
+    pptxWarning.value = [
+      ...describe('pptx-incomplete', incomplete),
+      ...describe('pptx-images', withImages),
+      ...describe('pptx-long-links', withLongLinks),
+    ].join(' ')
   } catch (error) {
     pptxWarning.value = translate('pptx-failed', { reason: (error as Error).message })
   } finally {

@@ -27,6 +27,7 @@ interface ConvertedSlide {
   isComplete: boolean
   /** One of our pictures is an image instead of shapes. */
   hasImage: boolean
+  hasLongLink: boolean
 }
 
 function createPlaceholder({ box, alt }: ImageRegion, theme: PptxTheme): Shape {
@@ -36,7 +37,7 @@ function createPlaceholder({ box, alt }: ImageRegion, theme: PptxTheme): Shape {
 }
 
 async function convertSlide(page: Element, ids: string[], css: string, theme: PptxTheme): Promise<ConvertedSlide> {
-  const { needsBackdrop, obstacles, ...content } = readSlide(page, ids, true)
+  const { needsBackdrop, obstacles, longLinks, ...content } = readSlide(page, ids, true)
   let isComplete = page.querySelector('.missing-scene') === null
   let withText: Promise<HTMLImageElement> | undefined
   let withoutText: typeof withText
@@ -65,7 +66,13 @@ async function convertSlide(page: Element, ids: string[], css: string, theme: Pp
   const shapes = await Promise.all(
     content.shapes.map(async shape => (shape.type === 'region' ? rasterize(shape) : shape)),
   )
-  const converted = { id: page.id, slide: { ...content, shapes }, isComplete, hasImage: obstacles.length > 0 }
+  const converted = {
+    id: page.id,
+    slide: { ...content, shapes },
+    isComplete,
+    hasImage: obstacles.length > 0,
+    hasLongLink: longLinks.length > 0,
+  }
   if (!needsBackdrop) return converted
 
   try {
@@ -92,7 +99,7 @@ export async function savePptx({
   withNotes,
 }: {
   withNotes: boolean
-}): Promise<Record<'incomplete' | 'withImages', number[]>> {
+}): Promise<Record<'incomplete' | 'withImages' | 'withLongLinks', number[]>> {
   // Waits for diagrams that are still being drawn.
   await recompile()
   const { title, language, slides: sources } = deck.value!
@@ -125,5 +132,6 @@ export async function savePptx({
   return {
     incomplete: converted.flatMap(({ isComplete }, index) => (isComplete ? [] : [index + 1])),
     withImages: converted.flatMap(({ hasImage }, index) => (hasImage ? [index + 1] : [])),
+    withLongLinks: converted.flatMap(({ hasLongLink }, index) => (hasLongLink ? [index + 1] : [])),
   }
 }

@@ -10,7 +10,7 @@ import { SLIDEV_SELECTORS } from '#client/slidev'
 import { isUneditedExport } from '#formats/documents'
 import { loadOriginalImage, loadVideo } from '#formats/images'
 import { createPptx } from '#formats/pptx'
-import { HIDE_CONTENT_CSS, HIDE_TEXT_CSS, listPageNotes } from '#formats/read-slides'
+import { HIDE_CONTENT_CSS, HIDE_TEXT_CSS, listPageNotes, MAX_LINK_LENGTH } from '#formats/read-slides'
 import { formatProblem, parseProblem } from '../log/format-problems.ts'
 import { logProgress } from '../log/log.ts'
 import { writeAtomically } from '../safe-write/atomic-write.ts'
@@ -22,6 +22,9 @@ import { readPageClicks } from './page-clicks.ts'
 import { withPrintView } from './pdf/export-pdf.ts'
 import { listPageIds, SCREENSHOT_SCALE, showPage, takeScreenshot } from './screenshot.ts'
 import { applyLook, createTemplateLook, removeBranding, TRANSPARENT_CSS } from './template-look.ts'
+
+/** How much of a URL a notice quotes. */
+const QUOTED_URL_LENGTH = 40
 
 export interface PptxOptions extends PrintViewOptions {
   title: string
@@ -79,9 +82,20 @@ async function captureRegion(capturer: Capturer, id: string, region: ImageRegion
   return { type: 'image', box, alt, image, video, role, click }
 }
 
-/** @returns the slide, and what keeps each of its pictures from becoming shapes */
+function describeObstacle(obstacle: string, id: string): string {
+  return `a picture on slide ${Number.parseInt(id)} has ${obstacle}, so it is an image instead of editable shapes`
+}
+
+function describeLongLink(url: string, id: string): string {
+  return (
+    `the link to ${url.slice(0, QUOTED_URL_LENGTH)}… on slide ${Number.parseInt(id)} isn't clickable, ` +
+    `because PowerPoint rejects URLs of over ${MAX_LINK_LENGTH} characters. Use a shorter URL`
+  )
+}
+
+/** @returns the slide, and a message for each thing that it couldn't keep */
 async function convertPage(capturer: Capturer, id: string, ids: string[], isAnimated: boolean) {
-  const { needsBackdrop, obstacles, ...content } = await capturer.reader.evaluate(
+  const { needsBackdrop, obstacles, longLinks, ...content } = await capturer.reader.evaluate(
     ({ readSlide }, { id, ids, isAnimated }) => readSlide(document.querySelector(`[id="${id}"]`)!, ids, isAnimated),
     { id, ids, isAnimated },
   )
@@ -90,7 +104,12 @@ async function convertPage(capturer: Capturer, id: string, ids: string[], isAnim
   for (const shape of content.shapes)
     shapes.push(shape.type === 'region' ? await captureRegion(capturer, id, shape) : shape)
   const backdrop = needsBackdrop ? (await capture(capturer, id, HIDE_CONTENT_CSS)).bytes : undefined
-  return { slide: { ...content, shapes, backdrop }, obstacles }
+
+  const messages = [
+    ...obstacles.map(obstacle => describeObstacle(obstacle, id)),
+    ...longLinks.map(url => describeLongLink(url, id)),
+  ]
+  return { slide: { ...content, shapes, backdrop }, messages }
 }
 
 /** Returns a function that gives the print view the template's colours for one of its pages. */
@@ -108,10 +127,8 @@ async function prepareTemplate({ page, reader }: Capturer, { looks }: LoadedTemp
   }
 }
 
-function formatImageNotice(id: string, obstacle: string, { sources }: PrintView): string {
-  const number = Number.parseInt(id)
-  const location = sources[number - 1]?.replace(/-\d+$/, '')
-  const message = `a picture on slide ${number} has ${obstacle}, so it is an image instead of editable shapes`
+function formatNotice(id: string, message: string, { sources }: PrintView): string {
+  const location = sources[Number.parseInt(id) - 1]?.replace(/-\d+$/, '')
   return formatProblem(parseProblem('notice', location ? `${location}: ${message}` : message))
 }
 
@@ -135,8 +152,8 @@ async function writePresentation(path: string, view: PrintView, options: PptxOpt
   const notices = new Set<string>()
   for (const id of ids) {
     await applyTemplate?.(id)
-    const { slide, obstacles } = await convertPage(capturer, id, ids, !withClicks && !noSteps)
-    obstacles.forEach(obstacle => notices.add(formatImageNotice(id, obstacle, view)))
+    const { slide, messages } = await convertPage(capturer, id, ids, !withClicks && !noSteps)
+    messages.forEach(message => notices.add(formatNotice(id, message, view)))
     slides.push({ ...slide, notes: notes[slides.length] })
     options.onProgress?.(slides.length, ids.length)
   }

@@ -1301,6 +1301,7 @@ editor:
   pptx-placeholder: The web editor can’t export this content.
   pptx-incomplete: 'The PowerPoint file lacks a video, scene or image on {count, plural, one {slide} other {slides}} {slides}. To include it, run podium export --format pptx.'
   pptx-images: 'On {count, plural, one {slide} other {slides}} {slides}, a picture is an image instead of editable shapes.'
+  pptx-long-links: 'On {count, plural, one {slide} other {slides}} {slides}, a link isn’t clickable, because its URL is too long for PowerPoint.'
   pptx-failed: 'The PowerPoint export failed: {reason}'
   present: Present
   legend-highlight: Yellow

@@ -1294,6 +1294,7 @@ editor:
   pptx-placeholder: L’éditeur web ne peut pas exporter ce contenu.
   pptx-incomplete: 'Dans le fichier PowerPoint, il manque une vidéo, une scène ou une image sur {count, plural, one {la diapo} other {les diapos}} {slides}. Pour l’inclure, lancez podium export --format pptx.'
   pptx-images: 'Sur {count, plural, one {la diapo} other {les diapos}} {slides}, une figure est une image, et non des formes modifiables.'
+  pptx-long-links: 'Sur {count, plural, one {la diapo} other {les diapos}} {slides}, un lien n’est pas cliquable, car son URL est trop longue pour PowerPoint.'
   pptx-failed: 'L’export PowerPoint a échoué : {reason}'
   present: Présenter
   legend-highlight: Le jaune

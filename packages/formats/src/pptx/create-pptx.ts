@@ -5,13 +5,14 @@ import type { PptxDeck, PptxSlide, Shape } from './types.ts'
 import type { PartContext } from './xml/part-context.ts'
 import { addNotes, addNotesMaster, NOTES_MASTER_PATH, NOTES_SIZE_XML } from './add-notes.ts'
 import { addShapePart } from './add-shape-part.ts'
+import { makeLinksReadable } from './link-colors.ts'
 import { convertPicture } from './picture/convert-picture.ts'
 import { addPart, createPackage, DRAWING_NAMESPACE, NAMESPACES, zipPackage } from './pptx-package.ts'
 import { createBuiltInTemplate } from './template/built-in-template.ts'
 import { renderShape, renderShapeTree } from './xml/shape-xml.ts'
 import { escapeXml, renderFill } from './xml/text-xml.ts'
-import { renderLevelStyle } from './xml/theme-xml.ts'
-import { listEntrances, renderTiming } from './xml/timing-xml.ts'
+import { renderColorMap, renderLevelStyle } from './xml/theme-xml.ts'
+import { renderTiming } from './xml/timing-xml.ts'
 
 const PRESENTATION_PATH = 'ppt/presentation.xml'
 const CORE_PATH = 'docProps/core.xml'
@@ -42,11 +43,12 @@ function renderSlide(slide: ArrangedSlide, context: PartContext): string {
     shapes.map(({ shape, id }) => renderShape(shape, context, id)),
     { fill: renderBackground(slide, context) },
   )
-  const entrances = shapes.flatMap(({ shape, id }) => listEntrances(shape, id))
+  const colorMap =
+    slide.colorMap && `<p:clrMapOvr>${renderColorMap('a:overrideClrMapping', slide.colorMap)}</p:clrMapOvr>`
 
   return (
     `<p:sld ${NAMESPACES}${slide.hidesMasterShapes ? ' showMasterSp="0"' : ''}>${tree}` +
-    `${renderTiming(entrances, slide.openingClick)}</p:sld>`
+    `${colorMap ?? ''}${renderTiming(shapes, slide.openingClick)}</p:sld>`
   )
 }
 
@@ -118,7 +120,8 @@ export function createPptx(deck: PptxDeck, userTemplate?: Template): Uint8Array 
   const template = userTemplate ?? createBuiltInTemplate(deck, slides)
   const pptx = createPackage(template.parts)
 
-  const slidePaths = template.arrange(slides).map((slide, index) => addSlide(pptx, slide, index + 1, deck.language))
+  const arranged = template.arrange(slides).map(makeLinksReadable)
+  const slidePaths = arranged.map((slide, index) => addSlide(pptx, slide, index + 1, deck.language))
   addPresentation(pptx, template, slidePaths)
   addProperties(pptx, deck)
 

@@ -28,8 +28,13 @@ export async function loadOriginalImage(
   return image && { type: 'image', alt, image, click, ...placement }
 }
 
-export async function loadVideo({ videoUrl }: ImageRegion, load: Loader): Promise<MediaFile | undefined> {
-  const bytes = videoUrl === undefined ? undefined : await load(videoUrl).catch(() => undefined)
+export async function loadVideo({ video }: ImageRegion, load: Loader): Promise<ImageShape['video']> {
+  if (!video) return undefined
+
+  const { url, ...playback } = video
+  const bytes = await load(url).catch(() => undefined)
   if (!bytes) return undefined
-  return isMp4(bytes) ? { format: 'mp4', bytes } : isWebm(bytes) ? { format: 'webm', bytes } : undefined
+
+  const format = isMp4(bytes) ? 'mp4' : isWebm(bytes) ? 'webm' : undefined
+  return format && { format, bytes, ...playback }
 }

@@ -34,6 +34,8 @@ export interface TextRun {
   highlight?: string
   letterSpacing?: number
   link?: LinkTarget
+  /** The colour behind a link, if it is known. */
+  background?: string
   isSlideNumber?: boolean
   /** The part of a byline that it belongs to. */
   field?: 'author' | 'date'
@@ -82,6 +84,8 @@ export interface TextShape {
   placeholder?: Placeholder
   /** What it takes from the layout: its padding and anchor, or also its position. */
   inherits?: 'style' | 'frame'
+  /** The viewer reduces the font size if the text overflows, as it may in a fallback font. */
+  shrinksToFit?: boolean
 }
 
 export interface TableCell {
@@ -104,13 +108,18 @@ export interface MediaFile {
   bytes: Uint8Array
 }
 
+export interface Playback {
+  loops?: boolean
+  isMuted?: boolean
+}
+
 export interface ImageShape extends Animated {
   type: 'image'
   box: Box
   alt: string
   image: MediaFile
   /** Plays in place of the image. */
-  video?: MediaFile
+  video?: MediaFile & Playback
   /** The fraction of the image that is cut from each edge. */
   crop?: Record<'left' | 'top' | 'right' | 'bottom', number>
   /** The colour behind a transparent image. */
@@ -208,6 +217,8 @@ export interface TextPart extends Animated {
   type: 'line'
   box: Box
   runs: TextRun[]
+  /** Its width in the font that replaces the slide's. */
+  fallbackWidth: number
   align: 'left' | 'center' | 'right'
   rotation: number
 }

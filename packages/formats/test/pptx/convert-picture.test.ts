@@ -1,5 +1,6 @@
 import type { PathPart, PicturePart, TextPart } from '../../src/pptx/types.ts'
 import { expect, it } from 'vitest'
+import { EMU_PER_PIXEL } from '../../src/pptx/xml/text-xml.ts'
 import { createRun, createSlide, roundTrip } from './create-slides.ts'
 import { findAll, readAttributes, readParagraphs } from './read-pptx.ts'
 
@@ -18,6 +19,7 @@ const createLabel = (text: string, x: number, y: number, click?: number): TextPa
   type: 'line',
   box: { x: x - 30, y: y - 13, width: 60, height: 26 },
   runs: [createRun(text)],
+  fallbackWidth: 60,
   align: 'center',
   rotation: 0,
   click,
@@ -55,6 +57,24 @@ it('puts labels into their box, and keeps the alternative text', () => {
   const { root } = convert(createPath(SQUARE), ...labels)
   expect(findAll(root, 'p:sp').map(readParagraphs)).toEqual([['Frog', 'pond'], ['Free']])
   expect(readAttributes(root, 'p:cNvPr', 'descr').filter(Boolean)).toEqual(['A pond'])
+})
+
+it.each([
+  ['left', 0, [470, 137]],
+  ['center', 0, [448, 137]],
+  ['right', 0, [425, 137]],
+  ['left', -90, [448, 115]],
+] as const)('widens a label for another font, and keeps its %s anchor at %i°', (align, rotation, corner) => {
+  const { root } = convert({ ...createLabel('Running', 500, 150), fallbackWidth: 100, align, rotation })
+  const read = (tag: string, name: string) => Number(readAttributes(root, tag, name)[0]) / EMU_PER_PIXEL
+
+  expect(read('a:ext', 'cx')).toBeCloseTo(105)
+  expect(Math.hypot(read('a:off', 'x') - corner[0], read('a:off', 'y') - corner[1])).toBeLessThan(1)
+})
+
+it('gives a label a text box of its own if its shape is too narrow in another font', () => {
+  const { root } = convert(createPath(SQUARE), { ...createLabel('Running', 200, 150), fallbackWidth: 200 })
+  expect(findAll(root, 'p:sp').map(readParagraphs)).toEqual([[''], ['Running']])
 })
 
 it('animates a later label without its box, and keeps the painting order', () => {

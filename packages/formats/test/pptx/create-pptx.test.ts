@@ -1,4 +1,4 @@
-import type { Shape, TextShape } from '../../src/pptx/types.ts'
+import type { Playback, Shape, TextShape } from '../../src/pptx/types.ts'
 import { Buffer } from 'node:buffer'
 import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
@@ -21,6 +21,8 @@ import {
   THEME,
 } from './create-slides.ts'
 import { findAll, readAttributes, readParagraphs, readPptx } from './read-pptx.ts'
+
+const WEBM = readFileSync(new URL('../../../../tests/fixtures/media-metadata/clip.webm', import.meta.url))
 
 it('puts the title and the body into placeholders of a shared layout', () => {
   const create = (title: string) =>
@@ -60,16 +62,60 @@ it('has the standard layouts, whose placeholders are as wide as the slide allows
 })
 
 it('embeds a video without its metadata', () => {
-  const bytes = readFileSync(new URL('../../../../tests/fixtures/media-metadata/clip.webm', import.meta.url))
   const image = { format: 'png', bytes: PNG } as const
   const { slides, parts } = roundTrip(
-    createSlide({ type: 'image', box: BOX, alt: 'A clip', image, video: { format: 'webm', bytes } }),
+    createSlide({ type: 'image', box: BOX, alt: 'A clip', image, video: { format: 'webm', bytes: WEBM } }),
   )
   const embedded = Buffer.from(parts[slides[0]!.targets.find(path => path.endsWith('.webm'))!]!)
-  expect(embedded.equals(stripMediaMetadata(bytes))).toBe(true)
-  expect(embedded.equals(bytes)).toBe(false)
+  expect(embedded.equals(stripMediaMetadata(WEBM))).toBe(true)
+  expect(embedded.equals(WEBM)).toBe(false)
   expect(findAll(slides[0]!.root, 'a:videoFile')).toHaveLength(1)
   expect(strFromU8(parts['[Content_Types].xml']!)).toContain('Extension="webm" ContentType="video/webm"')
+})
+
+it.each([
+  ['alone', [], []],
+  ['beside click animations', [createText('body', createParagraph('Later', { click: 1 }))], [['Later']]],
+])('gives videos their controls and settings, %s', (_, others, clicks) => {
+  const createVideo = (alt: string, playback: Playback): Shape => ({
+    type: 'image',
+    box: BOX,
+    alt,
+    image: { format: 'png', bytes: PNG },
+    video: { format: 'webm', bytes: WEBM, ...playback },
+  })
+  const slide = roundTrip(
+    createSlide(createVideo('Frog', { loops: true }), createVideo('Newt', { isMuted: true }), ...others),
+  ).slides[0]!
+
+  expect(slide.videos).toEqual([
+    { alt: 'Frog', loops: true, isMuted: false },
+    { alt: 'Newt', loops: false, isMuted: true },
+  ])
+  expect(slide.clicks).toEqual(clicks)
+  expect(findAll(slide.root, 'p:timing')).toHaveLength(1)
+})
+
+it('lets the title shrink in a wider font, but not the body', () => {
+  const { root } = roundTrip(
+    createSlide(createText('title', createParagraph('Frogs')), createText('body', createParagraph('Text'))),
+  ).slides[0]!
+  expect(findAll(root, 'p:sp').map(shape => findAll(shape, 'a:normAutofit').length)).toEqual([1, 0])
+})
+
+it.each<[string, Shape]>([
+  [
+    'a band',
+    { type: 'vector', box: BOX, geometry: { type: 'rect' }, fill: { color: THEME.background }, isDecoration: true },
+  ],
+  ['a panel of code', { ...createText('other', createParagraph('dig()')), fill: '111417' }],
+  ['a photo', { type: 'image', box: BOX, alt: 'A pond', image: { format: 'png', bytes: PNG } }],
+])('puts the logo in front of %s', (_, cover) => {
+  const logo: Shape = { type: 'image', role: 'logo', box: BOX, alt: 'Logo', image: { format: 'png', bytes: PNG } }
+  const [plain, covered] = roundTrip(createSlide(logo), createSlide(logo, cover)).slides
+
+  expect(plain!.images).toEqual([])
+  expect(readAttributes(covered!.root, 'p:cNvPr', 'descr').at(-1)).toBe('Logo')
 })
 
 it("uses the author's font for every script", () => {

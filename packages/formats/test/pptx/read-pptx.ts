@@ -71,7 +71,10 @@ function checkPackage(parts: Parts): void {
 function readClicks(root: Element): string[][] {
   const timeIds = readAttributes(root, 'p:cTn', 'id')
   expect(new Set(timeIds).size).toBe(timeIds.length)
-  expect(readAttributes(root, 'p:cTn', 'presetClass').filter(type => type && type !== 'entr')).toEqual([])
+
+  const sequence = findAll(root, 'p:cTn').find(node => node.getAttribute('nodeType') === 'mainSeq')
+  if (!sequence) return []
+  expect(readAttributes(sequence, 'p:cTn', 'presetClass').filter(type => type && type !== 'entr')).toEqual([])
 
   // PowerPoint can't animate a shape inside a group.
   const shapes = Array.from(findAll(root, 'p:spTree')[0]!.childNodes) as Element[]
@@ -83,8 +86,24 @@ function readClicks(root: Element): string[][] {
       ? texts[Number(paragraph)]!
       : texts.join(' ').trim() || readAttributes(shape, 'p:cNvPr', 'name')[0]!
   }
-  const steps = findAll(root, 'p:cond').filter(condition => condition.getAttribute('delay') === 'indefinite')
+  const steps = findAll(sequence, 'p:cond').filter(condition => condition.getAttribute('delay') === 'indefinite')
   return steps.map(condition => findAll(condition.parentNode!.parentNode as Element, 'p:spTgt').map(describe))
+}
+
+/** Lists the videos that have controls, and that a click plays. */
+function readVideos(root: Element) {
+  const toggled = findAll(root, 'p:cmd').flatMap(command => readAttributes(command, 'p:spTgt', 'spid'))
+  return findAll(root, 'p:video').map(video => {
+    const [id] = readAttributes(video, 'p:spTgt', 'spid')
+    expect(toggled).toContain(id)
+    return {
+      alt: findAll(root, 'p:cNvPr')
+        .find(shape => shape.getAttribute('id') === id)
+        ?.getAttribute('descr'),
+      loops: readAttributes(video, 'p:cTn', 'repeatCount').includes('indefinite'),
+      isMuted: readAttributes(video, 'p:cMediaNode', 'mute').includes('1'),
+    }
+  })
 }
 
 function readSlide(parts: Parts, path: string) {
@@ -106,6 +125,7 @@ function readSlide(parts: Parts, path: string) {
     body: readPlaceholders(root, 'body'),
     notes: notesPath ? readPlaceholders(parsePart(parts, notesPath), 'body').join('\n') : '',
     clicks: readClicks(root),
+    videos: readVideos(root),
     links: readAttributes(root, 'a:hlinkClick', 'r:id').map(id => targets.get(id)),
     images: findAll(root, 'p:pic').map(picture => ({
       alt: readAttributes(picture, 'p:cNvPr', 'descr')[0],

@@ -48,6 +48,7 @@ it('gives all titles one size, except for an extremely long one', () => {
   expect(short).toBe(long)
   expect(long).toBeLessThan(4000)
   expect(longest).toBeLessThan(long!)
+  expect(findAll(slides[0]!.root, 'a:normAutofit')).toHaveLength(1)
 })
 
 it("scales other content into the body's area, with its proportions", () => {

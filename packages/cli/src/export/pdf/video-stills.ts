@@ -46,17 +46,21 @@ async function replaceVideos(timeout: number): Promise<void> {
     const poster = video.poster ? await loadImage(video.poster).catch(() => undefined) : undefined
     const size = `width: ${video.offsetWidth}px; height: ${video.offsetHeight}px`
 
+    // The PowerPoint export embeds the video with these settings.
+    const isMuted = video.defaultMuted || 'muted' in video.dataset
+    const dataset = { video: url, videoLoop: video.loop, videoMuted: isMuted }
+
     try {
       const image = poster ?? (await loadImage(await captureMiddleFrame(video, url)))
       image.alt = label
-      image.dataset.video = url
+      Object.assign(image.dataset, dataset)
       image.className = video.className
       image.style.cssText = `${video.style.cssText}; ${size}; object-fit: contain`
       video.replaceWith(image)
     } catch {
       const fallback = document.createElement('p')
       fallback.textContent = label
-      fallback.dataset.video = url
+      Object.assign(fallback.dataset, dataset)
       fallback.style.cssText = `display: grid; place-items: center; ${size}`
       video.replaceWith(fallback)
     }

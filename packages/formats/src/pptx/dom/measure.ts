@@ -1,4 +1,10 @@
-import type { Box, Paint } from '../types.ts'
+import type { Box, Paint, TextRun } from '../types.ts'
+
+/** Liberation's fonts have the same metrics. Courier New replaces Consolas where that is missing, and is wider. */
+const FALLBACK_FONTS = {
+  text: 'Arial, "Liberation Sans", sans-serif',
+  code: '"Courier New", "Liberation Mono", monospace',
+}
 
 const colorCache = new Map<string, Required<Paint>>()
 
@@ -58,6 +64,19 @@ export function getScale(element: Element): number {
   const block = element.closest<HTMLElement>('.slidev-layout')
   const scale = block?.offsetWidth ? block.getBoundingClientRect().width / block.offsetWidth : 1
   return scale * (element.currentCSSZoom || 1)
+}
+
+/** Returns a line's width in a viewer that lacks the slide's fonts, and neither kerns nor tightens letters. */
+export function measureFallbackWidth(runs: TextRun[]): number {
+  const context = new OffscreenCanvas(1, 1).getContext('2d')!
+  context.fontKerning = 'none'
+
+  let width = 0
+  for (const { text, size, isBold, isCode, letterSpacing = 0 } of runs) {
+    context.font = `${isBold ? 'bold' : 'normal'} ${size}px ${isCode ? FALLBACK_FONTS.code : FALLBACK_FONTS.text}`
+    width += context.measureText(text).width + Math.max(0, letterSpacing) * text.length
+  }
+  return width
 }
 
 export function mergeRects(rects: DOMRect[]): DOMRect {

@@ -1,5 +1,5 @@
 /** Describes the parts of a slide that the caller may have to rasterize. */
-import type { Animated, Box, ImageShape, LinkShape } from '../types.ts'
+import type { Animated, Box, ImageShape, LinkShape, Playback } from '../types.ts'
 import type { SlideContext } from './read-blocks.ts'
 import type { OriginalImage } from './read-original.ts'
 import { isVisible, mergeRects, toBox } from './measure.ts'
@@ -15,7 +15,7 @@ export interface ImageRegion extends Animated {
   role?: ImageShape['role']
   original?: OriginalImage
   /** The video that the region stands for. */
-  videoUrl?: string
+  video?: Playback & { url: string }
 }
 
 /** Keeps strokes and shadows that extend beyond an element. */
@@ -92,6 +92,15 @@ export function readInlineRegion(rect: DOMRect, nodes: Node[], context: SlideCon
   ]
 }
 
+/** Reads the video that an export replaced with a still. */
+function readVideo(element: Element): ImageRegion['video'] {
+  const still = element.querySelector('[data-video]') ?? element
+  if (!(still instanceof HTMLElement)) return undefined
+
+  const { video: url, videoLoop, videoMuted } = still.dataset
+  return url ? { url, loops: videoLoop === 'true', isMuted: videoMuted === 'true' } : undefined
+}
+
 /** Returns undefined if the element paints nothing. */
 export function readRegion(element: Element, { slide, readClick }: SlideContext): ImageRegion | undefined {
   const box = toBox(getPaintedRect(element), slide)
@@ -105,7 +114,7 @@ export function readRegion(element: Element, { slide, readClick }: SlideContext)
     hasVideo: element.matches('video, :has(video)'),
     role: element.matches('.slide-logo') ? 'logo' : undefined,
     original: readOriginalImage(element, slide),
-    videoUrl: (element.querySelector('[data-video]') ?? element).getAttribute('data-video') ?? undefined,
+    video: readVideo(element),
     click: readClick(element),
   }
 }

@@ -92,6 +92,7 @@ export function createRun(text: string, element: Element, resolveLink: LinkResol
     letterSpacing: parsePixels(style.letterSpacing),
     link,
     field: (['author', 'date'] as const).find(field => element.closest(`.cover-imprint .${field}`)),
+    background: link ? getBackground(element) : undefined,
   }
 }
 

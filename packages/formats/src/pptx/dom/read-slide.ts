@@ -7,6 +7,7 @@ import type { SlideContext } from './read-blocks.ts'
 import type { Figure, SlidePictures } from './read-pictures.ts'
 import type { ImageRegion } from './read-region.ts'
 import type { LinkResolver } from './read-runs.ts'
+import { encodeTarget, MAX_LINK_LENGTH } from '../xml/text-xml.ts'
 import { getBackground, getFill, isVisible, parsePixels, toBox, toHexColor } from './measure.ts'
 import { isRegularTable, readCode, readTable, readTextBlocks } from './read-blocks.ts'
 import { readPageClicks, STATIC_PAGE } from './read-clicks.ts'
@@ -14,7 +15,11 @@ import { isOurPicture, readPictures, removeClicks } from './read-pictures.ts'
 import { markExported, readInlineRegion, readLinkAreas, readRegion } from './read-region.ts'
 import { listNonTextElements } from './read-runs.ts'
 
-export type SlideContent = PptxSlide<Shape | Picture | ImageRegion> & Pick<SlidePictures, 'needsBackdrop' | 'obstacles'>
+export interface SlideContent
+  extends PptxSlide<Shape | Picture | ImageRegion>, Pick<SlidePictures, 'needsBackdrop' | 'obstacles'> {
+  /** The URLs that are too long for PowerPoint. Their text or image has no link. */
+  longLinks: string[]
+}
 
 const CONTAINERS =
   '.slidev-layout, .slide-head, .slide-title, .slide-body, .slide-text, .slide-aside, .side, .cover-text, ' +
@@ -119,11 +124,17 @@ function readFooter(context: SlideContext): { shapes: (Shape | Figure)[]; slideN
   }
 }
 
-function createLinkResolver(pageIds: string[]): LinkResolver {
+function createLinkResolver(pageIds: string[], onLongLink: (url: string) => void): LinkResolver {
   return anchor => {
     const href = anchor.getAttribute('href') ?? ''
     if (href.startsWith('#')) return pageIds.indexOf(href.slice(1)) + 1 || undefined
-    return /^(?:https?|mailto|tel):/i.test(href) && URL.canParse(href) ? new URL(href).href : undefined
+    if (!/^(?:https?|mailto|tel):/i.test(href) || !URL.canParse(href)) return undefined
+
+    const url = new URL(href).href
+    if (encodeTarget(url).length <= MAX_LINK_LENGTH) return url
+
+    onLongLink(url)
+    return undefined
   }
 }
 
@@ -142,10 +153,11 @@ export function readSlide(slide: Element, pageIds: string[], isAnimated: boolean
   const behind: SlideContent['shapes'] = []
   const inFront: SlideContent['shapes'] = []
   const { readClick, openingClick } = isAnimated ? readPageClicks(slide) : STATIC_PAGE
+  const longLinks = new Set<string>()
   const context: SlideContext = {
     slide,
     readClick,
-    resolveLink: createLinkResolver(pageIds),
+    resolveLink: createLinkResolver(pageIds, url => longLinks.add(url)),
     addInlineImage: (rect, nodes) => {
       const isInCell = nodes[0]?.parentElement?.closest('table')
       for (const shape of readInlineRegion(rect, nodes, context))
@@ -166,7 +178,16 @@ export function readSlide(slide: Element, pageIds: string[], isAnimated: boolean
 
   const figureBoxes = figures.filter(({ element }) => isOurPicture(element)).map(({ region }) => region.box)
   const { slideNumber } = footer
-  return { ...rest, kind: getSlideKind(slide), background, shapes, figureBoxes, slideNumber, openingClick }
+  return {
+    ...rest,
+    kind: getSlideKind(slide),
+    background,
+    shapes,
+    figureBoxes,
+    slideNumber,
+    openingClick,
+    longLinks: [...longLinks],
+  }
 }
 
 /** Reads the deck's branding from the design tokens. */

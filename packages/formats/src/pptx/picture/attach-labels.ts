@@ -1,6 +1,6 @@
 /** Joins lines of text to labels, and puts each label into the box below it where it can. */
 import type { Box, ImageShape, Label, Padding, TextParagraph, TextPart, VectorShape } from '../types.ts'
-import { containsBox, getCenter, inflateBox, intersectBoxes, uniteBoxes } from '../boxes.ts'
+import { containsBox, getCenter, inflateBox, intersectBoxes, rotatePoint, uniteBoxes } from '../boxes.ts'
 import { SINGLE_LINE_HEIGHT } from '../xml/text-xml.ts'
 
 export type PictureShape = (VectorShape | ImageShape) & { icon?: number }
@@ -14,7 +14,9 @@ interface LabelledShape {
 /** The largest distance between the lines of one label, in font sizes. */
 const MAX_LINE_STEP = { inBox: 2.5, free: 1.7 }
 /** A label may wrap only in a box that has this much room for a wider font. */
-const WRAP_ALLOWANCE = 1.2
+const WRAP_ALLOWANCE = 1.15
+/** Font sizes are rounded to half points, and viewers round the widths of letters. */
+const ROUNDING_ALLOWANCE = 1.05
 const ANCHOR_POSITIONS = { left: 0, center: 0.5, right: 1 }
 const RE_STARTS_RIGHT_TO_LEFT = /^\P{L}*[\p{Script=Arabic}\p{Script=Hebrew}]/u
 
@@ -83,22 +85,41 @@ function toParagraph(line: TextPart, previous: TextPart | undefined): TextParagr
   return { runs: line.runs, align, isRtl, spaceBefore }
 }
 
-function createLabel(lines: TextPart[], shape?: VectorShape): Label {
-  const paragraphs = lines.map((line, index) => toParagraph(line, lines[index - 1]))
-  if (!shape) return { paragraphs, wraps: false }
-
-  const area = getTextArea(shape)
-  const padding = getPadding(lines, area)
-  const width = Math.max(...lines.map(({ box }) => box.width))
-  return { paragraphs, padding, wraps: width * WRAP_ALLOWANCE < area.width - padding.left - padding.right }
+function toParagraphs(lines: TextPart[]): TextParagraph[] {
+  return lines.map((line, index) => toParagraph(line, lines[index - 1]))
 }
 
-function toShape({ shape, lines }: LabelledShape): PictureShape {
-  if (shape) return shape.type === 'vector' && lines.length > 0 ? { ...shape, label: createLabel(lines, shape) } : shape
+/** Google Slides wraps every label at the edge of its box, even within a word. */
+function getNeededWidth(lines: TextPart[]): number {
+  return Math.max(...lines.flatMap(({ box, fallbackWidth }) => [box.width, fallbackWidth])) * ROUNDING_ALLOWANCE
+}
 
-  const { click, rotation } = lines[0]!
-  const box = uniteBoxes(lines.map(({ box }) => box))
-  return { type: 'vector', box, geometry: { type: 'rect' }, label: createLabel(lines), rotation, click }
+/** Returns undefined if the shape is too narrow for the lines. */
+function createLabel(lines: TextPart[], shape: VectorShape): Label | undefined {
+  const area = getTextArea(shape)
+  const padding = getPadding(lines, area)
+  const room = (area.width - padding.left - padding.right) / getNeededWidth(lines)
+  return room >= 1 ? { paragraphs: toParagraphs(lines), padding, wraps: room > WRAP_ALLOWANCE } : undefined
+}
+
+/** The box grows away from the side that the text is aligned to, so that the text stays in place. */
+function createTextBox(lines: TextPart[]): PictureShape {
+  const { align, click, rotation } = lines[0]!
+  const tight = uniteBoxes(lines.map(({ box }) => box))
+  const spare = Math.max(0, getNeededWidth(lines) - tight.width)
+  const [dx, dy] = rotatePoint([spare * (0.5 - ANCHOR_POSITIONS[align]), 0], rotation)
+  const box = inflateBox({ ...tight, x: tight.x + dx, y: tight.y + dy }, spare / 2, 0)
+
+  const label = { paragraphs: toParagraphs(lines), wraps: false }
+  return { type: 'vector', box, geometry: { type: 'rect' }, label, rotation, click }
+}
+
+function toShapes({ shape, lines }: LabelledShape): PictureShape[] {
+  if (!shape) return [createTextBox(lines)]
+  if (shape.type !== 'vector' || lines.length === 0) return [shape]
+
+  const label = createLabel(lines, shape)
+  return label ? [{ ...shape, label }] : [shape, createTextBox(lines)]
 }
 
 export function attachLabels(items: (PictureShape | TextPart)[]): PictureShape[] {
@@ -117,5 +138,5 @@ export function attachLabels(items: (PictureShape | TextPart)[]): PictureShape[]
       previous.lines.push(item)
     else labelled.push({ lines: [item] })
   }
-  return labelled.map(toShape)
+  return labelled.flatMap(toShapes)
 }

@@ -23,7 +23,8 @@ export function assignPlaceholders(shapes: Shape[], layout: Pick<Layout, 'title'
 
   return shapes.map(shape => {
     if (shape.type !== 'text') return shape
-    return { ...shape, placeholder: shape === title ? layout.title : layout.bodies[bodies.indexOf(shape)] }
+    if (shape === title) return { ...shape, placeholder: layout.title, shrinksToFit: true }
+    return { ...shape, placeholder: layout.bodies[bodies.indexOf(shape)] }
   })
 }
 

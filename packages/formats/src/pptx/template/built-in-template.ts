@@ -3,10 +3,18 @@ import type { Box, ImageShape, PptxDeck, PptxSlide, Shape } from '../types.ts'
 import type { PartContext } from '../xml/part-context.ts'
 import type { ArrangedSlide, Layout, LayoutPlaceholder, LayoutType, Template } from './types.ts'
 import { addShapePart } from '../add-shape-part.ts'
+import { intersectBoxes } from '../boxes.ts'
 import { addPart, createPackage, FIRST_MASTER_ID, NAMESPACES } from '../pptx-package.ts'
 import { renderPlaceholderProperties, renderShape, renderShapeTree } from '../xml/shape-xml.ts'
 import { renderFill, renderParagraphs, toEmu, toFontSize } from '../xml/text-xml.ts'
-import { COLOR_MAP_XML, listSchemeColors, renderLevelStyle, renderTheme } from '../xml/theme-xml.ts'
+import {
+  COLOR_MAP,
+  COLOR_MAP_XML,
+  listSchemeColors,
+  listThemeColors,
+  renderLevelStyle,
+  renderTheme,
+} from '../xml/theme-xml.ts'
 import { renderOutline } from '../xml/vector-xml.ts'
 import { assignPlaceholders, createSlideNumber, getLayoutType, listTexts } from './assign-placeholders.ts'
 
@@ -132,9 +140,14 @@ function findLogo({ shapes }: PptxSlide<Shape>): ImageShape | undefined {
   return shapes.filter(shape => shape.type === 'image').find(({ role }) => role === 'logo')
 }
 
-/** A logo's image includes its background, so equal logos have no panel below them. */
 function isSameLogo(a: ImageShape, b: ImageShape): boolean {
   return a.box.x === b.box.x && a.box.y === b.box.y && a.image.bytes.join() === b.image.bytes.join()
+}
+
+/** A master's shapes are behind all those of a slide. */
+function wouldCover(shape: Shape, logo: ImageShape): boolean {
+  const isTransparent = shape.type === 'text' && !shape.fill
+  return !isTransparent && intersectBoxes(shape.box, logo.box) !== undefined
 }
 
 /** The master gets the logo of a plain slide, so that new slides have it too. */
@@ -153,6 +166,8 @@ export function createBuiltInTemplate({ theme, language }: PptxDeck, slides: Ppt
     path: `ppt/slideLayouts/slideLayout${index + 1}.xml`,
     slideNumber: SLIDE_NUMBER,
     schemeColors: style.schemeColors,
+    themeColors: listThemeColors(theme),
+    colorMap: COLOR_MAP,
     colors: findColors(type, slides),
   }))
 
@@ -165,11 +180,12 @@ export function createBuiltInTemplate({ theme, language }: PptxDeck, slides: Ppt
   function arrangeSlide(slide: PptxSlide<Shape>, index: number): ArrangedSlide {
     const layout = layouts.find(({ type }) => type === getLayoutType(slide))!
     const logo = findLogo(slide)
-    const inheritsLogo = logo && masterLogo && !layout.colors && isSameLogo(logo, masterLogo)
-    const shapes = assignPlaceholders(
-      inheritsLogo ? slide.shapes.filter(shape => shape !== logo) : slide.shapes,
-      layout,
-    )
+    const content = slide.shapes.filter(shape => shape !== logo)
+    const isMasterLogo = logo && masterLogo && !layout.colors && isSameLogo(logo, masterLogo)
+    const inheritsLogo = isMasterLogo && !content.some(shape => wouldCover(shape, logo))
+
+    const shapes = assignPlaceholders(content, layout)
+    if (logo && !inheritsLogo) shapes.push(logo)
     if (slide.slideNumber) shapes.push(createSlideNumber(slide.slideNumber, `${index + 1}`, layout))
 
     // An inherited background lets another theme replace it.

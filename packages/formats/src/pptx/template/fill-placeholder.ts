@@ -111,6 +111,7 @@ export function fillPlaceholder(
         size: size < placeholder.size || !isStyled ? size * getLevelScale(paragraph) : undefined,
         // A title may be on a band of any colour.
         color: run.color === baseColor || isTitle ? ownColor : run.color,
+        background: isTitle ? undefined : run.background,
         isBold: (run.isBold && !isTitle) || undefined,
         isDisplay: false,
         letterSpacing: undefined,
@@ -126,5 +127,7 @@ export function fillPlaceholder(
 
   const box = addPadding(placeholder)
   const inherits = needsOwnStyle || hasOwnFrame ? 'style' : 'frame'
-  return { type: 'text', role: 'other', box, paragraphs: paragraphs.map(restyle), placeholder, inherits }
+  // In a placeholder that is lower than one line, even the shortest title would shrink.
+  const shrinksToFit = isTitle && placeholder.box.height >= size * SINGLE_LINE_HEIGHT
+  return { type: 'text', role: 'other', box, paragraphs: paragraphs.map(restyle), placeholder, inherits, shrinksToFit }
 }

@@ -85,5 +85,5 @@ export function fillSubtitles(
 
 /** The background may be anything, so only the placeholder's colour is known to be readable. */
 function removeColors(line: Line): Line {
-  return { ...line, runs: line.runs.map(run => ({ ...run, color: undefined })) }
+  return { ...line, runs: line.runs.map(run => ({ ...run, color: undefined, background: undefined })) }
 }

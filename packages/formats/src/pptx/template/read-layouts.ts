@@ -167,6 +167,8 @@ function readLayout(layout: CopiedPart, master: CopiedPart): Omit<UserLayout, 'm
     masterBody: select(listPlaceholderShapes(master.root), 'body')[0],
     background: fill ? readFillColor(fill, schemeColors) : schemeColors.bg1,
     schemeColors,
+    themeColors: readSchemeColors(findInTheme('a:clrScheme'), undefined),
+    colorMap: Object.fromEntries(Array.from(colorMap?.attributes ?? [], ({ name, value }) => [name, value])),
   }
 }
 

@@ -44,6 +44,10 @@ export interface Layout {
   slideNumber?: LayoutPlaceholder
   /** The theme's colours by name, such as `accent1`. */
   schemeColors: Record<string, string>
+  /** The theme's colours by their names in the theme, such as `dk1`. */
+  themeColors: Record<string, string>
+  /** The name in the theme for each name that slides use. */
+  colorMap: Record<string, string>
   /** The body's font, if it isn't the theme's. */
   font?: string
 }
@@ -86,6 +90,8 @@ export interface ArrangedSlide extends Pick<PptxSlide<Shape>, 'shapes' | 'openin
   /** A colour or an image. Defaults to the layout's. */
   background?: string | MediaFile
   hidesMasterShapes?: boolean
+  /** Defaults to the layout's. */
+  colorMap?: Layout['colorMap']
 }
 
 export interface Template {

@@ -43,9 +43,14 @@ export function renderPlaceholderProperties(id: number, { type, index }: Placeho
   )
 }
 
-function renderBodyProperties(anchor: 't' | 'ctr', wraps: boolean, padding = NO_PADDING): string {
+function renderBodyProperties(
+  anchor: 't' | 'ctr',
+  wraps: boolean,
+  padding = NO_PADDING,
+  autofit = '<a:noAutofit/>',
+): string {
   const insets = Object.entries(padding).map(([side, length]) => `${side[0]}Ins="${toEmu(length)}"`)
-  return `<a:bodyPr wrap="${wraps ? 'square' : 'none'}" ${insets.join(' ')} anchor="${anchor}"><a:noAutofit/></a:bodyPr>`
+  return `<a:bodyPr wrap="${wraps ? 'square' : 'none'}" ${insets.join(' ')} anchor="${anchor}">${autofit}</a:bodyPr>`
 }
 
 function renderText(id: number, shape: TextShape, context: PartContext): string {
@@ -55,7 +60,8 @@ function renderText(id: number, shape: TextShape, context: PartContext): string 
     : `<p:nvSpPr>${renderIdentity(id, `Text box ${id}`)}<p:cNvSpPr txBox="1"/><p:nvPr/></p:nvSpPr>`
   const outline = inherits === 'frame' ? '' : renderOutline({ box, geometry: RECTANGLE })
   const frame = inherits ? outline : outline + renderFill(fill, context)
-  const body = inherits ? '<a:bodyPr/>' : renderBodyProperties('t', true, padding)
+  const autofit = shape.shrinksToFit ? '<a:normAutofit/>' : undefined
+  const body = inherits ? `<a:bodyPr>${autofit ?? ''}</a:bodyPr>` : renderBodyProperties('t', true, padding, autofit)
   const text = renderParagraphs(paragraphs, inherits ? { ...context, font: undefined } : context)
 
   return `<p:sp>${properties}<p:spPr>${frame}</p:spPr><p:txBody>${body}<a:lstStyle/>${text}</p:txBody></p:sp>`

@@ -9,6 +9,8 @@ export const EMU_PER_POINT = 12_700
 export const SINGLE_LINE_HEIGHT = 1.2
 /** Ships with Office on Windows and macOS. */
 const CODE_FONT = 'Consolas'
+/** With a longer URL, PowerPoint asks to repair the file. */
+export const MAX_LINK_LENGTH = 2000
 const RE_INVALID_XML = /[^\t\n\r\x20-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu
 const SLIDE_NUMBER_FIELD = 'id="{F7021451-1387-4CA6-816F-3879F97B5CBC}" type="slidenum"'
 /** Without this extension, PowerPoint draws every link in the theme's link colour. */
@@ -56,7 +58,7 @@ export function renderFill(paint: Paint | string | undefined, context: PartConte
 }
 
 /** A relationship's target must be a valid URI, but browsers leave these characters in a URL as they are. */
-function encodeTarget(url: string): string {
+export function encodeTarget(url: string): string {
   // The compiler encodes an address's @, which makes it invalid.
   const decoded = url.startsWith('mailto:') ? url.replaceAll('%40', '@') : url
   return decoded.replaceAll(/[ "<>\\^`{|}]|%(?![\da-f]{2})/gi, character => encodeURIComponent(character))

@@ -4,7 +4,7 @@ import { escapeXml } from './text-xml.ts'
 
 const ACCENT_NAMES = ['accent1', 'accent2', 'accent3', 'accent4', 'accent5', 'accent6']
 /** The theme's colour behind each name that slides use. */
-const COLOR_MAP = {
+export const COLOR_MAP: Record<string, string> = {
   tx1: 'dk1',
   bg1: 'lt1',
   tx2: 'dk2',
@@ -13,9 +13,12 @@ const COLOR_MAP = {
 }
 const PLAIN_FILL = '<a:solidFill><a:schemeClr val="phClr"/></a:solidFill>'
 
-export const COLOR_MAP_XML = `<p:clrMap ${Object.entries(COLOR_MAP)
-  .map(([name, color]) => `${name}="${color}"`)
-  .join(' ')}/>`
+export function renderColorMap(tag: string, colorMap: Record<string, string>): string {
+  const attributes = Object.entries(COLOR_MAP).map(([name, usual]) => `${name}="${escapeXml(colorMap[name] ?? usual)}"`)
+  return `<${tag} ${attributes.join(' ')}/>`
+}
+
+export const COLOR_MAP_XML = renderColorMap('p:clrMap', COLOR_MAP)
 
 export function listSchemeColors({ text, background, mutedText, surface, accents }: PptxTheme): Record<string, string> {
   return {
@@ -25,6 +28,13 @@ export function listSchemeColors({ text, background, mutedText, surface, accents
     bg2: surface,
     ...Object.fromEntries(ACCENT_NAMES.map((name, index) => [name, accents[index] ?? mutedText])),
   }
+}
+
+/** Links have the accent colour. */
+export function listThemeColors(theme: PptxTheme): Record<string, string> {
+  const colors = listSchemeColors(theme)
+  const accent = colors.accent1 ?? theme.text
+  return Object.fromEntries(Object.entries(COLOR_MAP).map(([name, tag]) => [tag, colors[name] ?? accent]))
 }
 
 /** Chinese, Japanese, Korean, Arabic and Hebrew text gets the viewer's font, unless the author chose one. */
@@ -49,9 +59,8 @@ function renderStyles(): string {
 
 export function renderTheme(theme: PptxTheme): string {
   const { font, titleFont = font, isOwnFont } = theme
-  const values = listSchemeColors(theme)
-  const colors = Object.entries(COLOR_MAP).map(
-    ([name, tag]) => `<a:${tag}><a:srgbClr val="${values[name] ?? values.accent1}"/></a:${tag}>`,
+  const colors = Object.entries(listThemeColors(theme)).map(
+    ([tag, color]) => `<a:${tag}><a:srgbClr val="${color}"/></a:${tag}>`,
   )
   const fonts = renderFont('majorFont', titleFont, isOwnFont) + renderFont('minorFont', font, isOwnFont)
 

@@ -1,7 +1,7 @@
-/** Serializes entrance animations. Nothing exits, because a static view would show every state at once. */
-import type { Shape } from '../types.ts'
+/** Serializes entrance animations and the playback of videos. Nothing exits, because a static view would show every state at once. */
+import type { Playback, Shape } from '../types.ts'
 
-export interface Entrance {
+interface Entrance {
   shapeId: number
   click: number
   /** The index of the one paragraph that enters. */
@@ -15,7 +15,7 @@ const AT_ONCE = '<p:cond delay="0"/>'
 const ON_CLICK = '<p:cond delay="indefinite"/>'
 const ON_OPEN = `${ON_CLICK}<p:cond evt="onBegin" delay="0"><p:tn val="${MAIN_SEQUENCE_ID}"/></p:cond>`
 
-export function listEntrances(shape: Shape, shapeId: number): Entrance[] {
+function listEntrances(shape: Shape, shapeId: number): Entrance[] {
   if (shape.type !== 'text') {
     const hasTextBody = shape.type === 'link' || (shape.type === 'vector' && shape.geometry.type !== 'line')
     return shape.click ? [{ shapeId, click: shape.click, hasTextBody }] : []
@@ -60,16 +60,12 @@ function renderBuildList(entrances: Entrance[]): string {
   return builds.length > 0 ? `<p:bldLst>${[...new Set(builds)].join('')}</p:bldLst>` : ''
 }
 
-function renderTrigger(list: string, event: string): string {
-  return `<p:${list}><p:cond evt="${event}" delay="0"><p:tgtEl><p:sldTgt/></p:tgtEl></p:cond></p:${list}>`
+function renderTrigger(list: string, event: string, target = '<p:sldTgt/>'): string {
+  return `<p:${list}><p:cond evt="${event}" delay="0"><p:tgtEl>${target}</p:tgtEl></p:cond></p:${list}>`
 }
 
 /** The opening click plays as the slide opens. */
-export function renderTiming(entrances: Entrance[], openingClick?: number): string {
-  if (entrances.length === 0) return ''
-
-  let lastId = MAIN_SEQUENCE_ID
-  const createId = () => ++lastId
+function renderMainSequence(entrances: Entrance[], openingClick: number | undefined, createId: () => number): string {
   const clicks = [...new Set(entrances.map(({ click }) => click))].sort((a, b) => a - b)
   const steps = clicks.map(click => {
     const waits = click !== openingClick
@@ -82,10 +78,56 @@ export function renderTiming(entrances: Entrance[], openingClick?: number): stri
   })
 
   return (
-    '<p:timing><p:tnLst><p:par><p:cTn id="1" dur="indefinite" restart="never" nodeType="tmRoot"><p:childTnLst>' +
     `<p:seq concurrent="1" nextAc="seek"><p:cTn id="${MAIN_SEQUENCE_ID}" dur="indefinite" nodeType="mainSeq">` +
     `<p:childTnLst>${steps.join('')}</p:childTnLst></p:cTn>` +
-    `${renderTrigger('prevCondLst', 'onPrev')}${renderTrigger('nextCondLst', 'onNext')}</p:seq>` +
-    `</p:childTnLst></p:cTn></p:par></p:tnLst>${renderBuildList(entrances)}</p:timing>`
+    `${renderTrigger('prevCondLst', 'onPrev')}${renderTrigger('nextCondLst', 'onNext')}</p:seq>`
+  )
+}
+
+/** A click on the video plays or pauses it, and doesn't advance the slide. */
+function renderPlayToggle(target: string, createId: () => number): string {
+  const sequenceId = createId()
+  const stepId = createId()
+  const groupId = createId()
+  const effect = renderNode(
+    createId(),
+    ' presetID="2" presetClass="mediacall" presetSubtype="0" nodeType="clickEffect"',
+    AT_ONCE,
+    `<p:cmd type="call" cmd="togglePause"><p:cBhvr><p:cTn id="${createId()}" dur="1" fill="hold"/>` +
+      `<p:tgtEl>${target}</p:tgtEl></p:cBhvr></p:cmd>`,
+  )
+
+  return (
+    `<p:seq concurrent="1" nextAc="seek"><p:cTn id="${sequenceId}" restart="whenNotActive" fill="hold" ` +
+    `evtFilter="cancelBubble" nodeType="interactiveSeq">${renderTrigger('stCondLst', 'onClick', target)}` +
+    '<p:endSync evt="end" delay="0"><p:rtn val="all"/></p:endSync>' +
+    `<p:childTnLst>${renderNode(stepId, '', AT_ONCE, renderNode(groupId, '', AT_ONCE, effect))}</p:childTnLst></p:cTn>` +
+    `${renderTrigger('nextCondLst', 'onClick', target)}</p:seq>`
+  )
+}
+
+/** Without a `p:video` node, PowerPoint shows no controls. */
+function renderPlayback({ loops, isMuted }: Playback, shapeId: number, createId: () => number): string {
+  const target = `<p:spTgt spid="${shapeId}"/>`
+  return (
+    `${renderPlayToggle(target, createId)}<p:video><p:cMediaNode vol="80000"${isMuted ? ' mute="1"' : ''}>` +
+    `<p:cTn id="${createId()}"${loops ? ' repeatCount="indefinite"' : ''} fill="hold" display="0">` +
+    `<p:stCondLst>${ON_CLICK}</p:stCondLst></p:cTn><p:tgtEl>${target}</p:tgtEl></p:cMediaNode></p:video>`
+  )
+}
+
+export function renderTiming(shapes: { shape: Shape; id: number }[], openingClick?: number): string {
+  let lastId = MAIN_SEQUENCE_ID
+  const createId = () => ++lastId
+
+  const entrances = shapes.flatMap(({ shape, id }) => listEntrances(shape, id))
+  const nodes = entrances.length > 0 ? [renderMainSequence(entrances, openingClick, createId)] : []
+  for (const { shape, id } of shapes)
+    if (shape.type === 'image' && shape.video) nodes.push(renderPlayback(shape.video, id, createId))
+  if (nodes.length === 0) return ''
+
+  return (
+    '<p:timing><p:tnLst><p:par><p:cTn id="1" dur="indefinite" restart="never" nodeType="tmRoot">' +
+    `<p:childTnLst>${nodes.join('')}</p:childTnLst></p:cTn></p:par></p:tnLst>${renderBuildList(entrances)}</p:timing>`
   )
 }

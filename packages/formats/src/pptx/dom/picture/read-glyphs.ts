@@ -2,7 +2,7 @@
 import type { Box, Paint, TextPart, TextRun } from '../../types.ts'
 import type { Glyph, PaintContext } from './types.ts'
 import { getCenter, rotatePoint, uniteBoxes } from '../../boxes.ts'
-import { getScale, parsePixels, toPaint } from '../measure.ts'
+import { getScale, measureFallbackWidth, parsePixels, toPaint } from '../measure.ts'
 import { getMatrixScale, getSlideMatrix, readPaint } from './read-svg-shape.ts'
 import { UnsupportedPaintError } from './types.ts'
 
@@ -144,5 +144,5 @@ export function joinGlyphs(line: Glyph[]): TextPart[] {
 
   const { align, rotation, click } = glyphs[0]!
   const box = turnBox(uniteBoxes(glyphs.map(glyph => turnBox(glyph.box, -rotation))), rotation)
-  return [{ type: 'line', box, runs, align, rotation, click }]
+  return [{ type: 'line', box, runs, fallbackWidth: measureFallbackWidth(runs), align, rotation, click }]
 }

@@ -4,7 +4,7 @@
  */
 import type { ArrangedSlide, Layout } from './template/types.ts'
 import type { Shape, TextParagraph, TextRun } from './types.ts'
-import { getContrastRatio } from '#unfold/colors'
+import { chooseBlackOrWhite, getContrast } from './contrast.ts'
 
 /** WCAG's minimums for large text, and for any text. */
 const MIN_CONTRAST = 3
@@ -16,10 +16,6 @@ interface Link {
   run: TextRun
   /** Its own, or its placeholder's. */
   color: string
-}
-
-function getContrast(a: string, b: string): number {
-  return getContrastRatio(`#${a}`, `#${b}`)
 }
 
 function listParagraphs(shape: Shape): TextParagraph[] {
@@ -70,7 +66,7 @@ export function makeLinksReadable(slide: ArrangedSlide): ArrangedSlide {
 
   // A slide has one link colour, which may not suit both its light and its dark areas.
   const { name, color, unreadable } = best
-  const highlight = getContrast(color, 'FFFFFF') > getContrast(color, '000000') ? 'FFFFFF' : '000000'
+  const highlight = chooseBlackOrWhite(color)
   const highlighted = new Set(unreadable.map(({ run }) => run))
   const shapes = slide.shapes.map(shape =>
     replaceRuns(shape, run => (highlighted.has(run) ? { ...run, color, highlight } : run)),

@@ -1,8 +1,8 @@
 /** Keeps what we add to a slide off the template's logos, and readable on its bands. */
 import type { Box } from '../types.ts'
 import type { Artwork, LayoutPlaceholder, UserLayout } from './types.ts'
-import { getContrastRatio } from '#unfold/colors'
 import { containsBox, getArea, getCenter, inflateBox, intersectBoxes } from '../boxes.ts'
+import { chooseBlackOrWhite, getContrast } from '../contrast.ts'
 
 /** WCAG's minimum for small text. */
 const MIN_CONTRAST = 4.5
@@ -21,10 +21,6 @@ function isBehind({ box }: Artwork, area: Box): boolean {
 export function findBackdrop({ artwork, background }: UserLayout, area: Box): string | undefined {
   const topmost = artwork.findLast(item => item.type !== 'text' && isBehind(item, area))
   return topmost ? topmost.color : background
-}
-
-function getContrast(a: string, b: string): number {
-  return getContrastRatio(`#${a}`, `#${b}`)
 }
 
 /**
@@ -52,7 +48,7 @@ export function findReadableColor(
   if (!color || !backdrop) return color
   if (getContrast(color, backdrop) >= minContrast) return color
 
-  return getContrast('FFFFFF', backdrop) > getContrast('000000', backdrop) ? 'FFFFFF' : '000000'
+  return chooseBlackOrWhite(backdrop)
 }
 
 /** Lists the parts of an area on each side of an obstacle. */

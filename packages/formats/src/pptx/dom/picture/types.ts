@@ -4,7 +4,7 @@ import type { Animated, Box, PathPart, TextPart, TextRun } from '../../types.ts'
 export type MeasuredPath = PathPart & { box: Box }
 
 /** One grapheme. Its box is turned around its centre by `rotation`. */
-export interface Glyph extends Omit<TextPart, 'type' | 'runs'> {
+export interface Glyph extends Omit<TextPart, 'type' | 'runs' | 'fallbackWidth'> {
   type: 'glyph'
   /** The glyphs of a text node share one style. */
   style: TextRun

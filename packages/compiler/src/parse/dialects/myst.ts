@@ -1,6 +1,8 @@
 import type { List, ListItem } from 'mdast'
 import type { Fence } from '../scanner/visit-fences.ts'
 import type { BlockContext, Dialect } from './dialect.ts'
+import { isMap, isScalar, parseDocument } from 'yaml'
+import { collapseWhitespace } from '../../text/collapse-whitespace.ts'
 import { getFileLanguage } from '../includes/parse-include.ts'
 import { parseCached } from '../markdown/parse.ts'
 import { visitFences } from '../scanner/visit-fences.ts'
@@ -18,6 +20,8 @@ const RE_MYST = /^[ \t]*(?:`{3,}|~{3,}|:{3,})\{[a-z][\w:-]*\}/m
 
 const RE_DIRECTIVE = /^\{([a-z][\w:-]*)\}(.*)$/
 const RE_OPTION = /^[ \t]*:([\w-]+):(.*)$/
+const RE_OPTION_NAME = /^[a-z][\w-]*$/
+const RE_YAML_FENCE = /^[ \t]*-{3,}[ \t]*$/
 const CODE = new Set([
   'code-block',
   'code',
@@ -71,7 +75,9 @@ function rewriteDirective(lines: string[], { at, indent, marker, info, end }: Fe
     return false
   }
   const argument = raw.trim()
-  const options = extractOptions(lines, at + 1)
+  // Code and formulas can start with `---` themselves.
+  const mayHaveYaml = name === 'literalinclude' || !(CODE.has(name) || name === 'math')
+  const options = (mayHaveYaml && extractYamlOptions(lines, at + 1, end)) || extractOptions(lines, at + 1)
   if (CODE.has(name)) {
     const body = lines.slice(at + 1 + options.size, end)
     // Line numbers don't count the blank line below the options.
@@ -139,6 +145,25 @@ function extractOptions(lines: string[], from: number): Map<string, string> {
     options.set(name, value.trim().replace(/^(["'])((?:(?!\1).)*)\1$/, '$2'))
     lines[at] = ''
   }
+}
+
+/** Reads options that are written as YAML between `---` lines, and blanks them. Returns undefined if there are none. */
+function extractYamlOptions(lines: string[], from: number, end: number): Map<string, string> | undefined {
+  if (!RE_YAML_FENCE.test(lines[from] ?? '')) return undefined
+
+  const length = lines.slice(from + 1, end).findIndex(line => RE_YAML_FENCE.test(line))
+  const source = lines.slice(from + 1, from + 1 + Math.max(length, 0)).join('\n')
+  const { contents, errors } = parseDocument(source, { schema: 'failsafe', logLevel: 'silent' })
+  if (errors.length > 0 || !isMap(contents)) return undefined
+
+  const options = contents.items.map(({ key, value }): [string, string] => [
+    String(key),
+    collapseWhitespace(String((isScalar(value) ? value.value : value) ?? '')),
+  ])
+  if (!options.every(([name]) => RE_OPTION_NAME.test(name))) return undefined
+
+  lines.fill('', from, from + length + 2)
+  return new Map(options)
 }
 
 /** Converts a list of lists to a table, one row per outer item. */

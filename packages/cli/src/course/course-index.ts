@@ -62,7 +62,7 @@ export async function compileIndex(file: CourseFile, outDir?: string, downloadIm
   const { logo, font, ...look } = meta.look ?? {}
   const { footer, site, description } = meta
   // The index has no published text, so no byline.
-  const authors = meta.by?.names ?? meta.authors
+  const authors = meta.possibleAuthors?.names ?? meta.authors
   return {
     file,
     language: meta.language ?? file.language,

@@ -25,8 +25,8 @@ async function readTranslation({ article, path }: ArticleSource): Promise<Transl
     const hiddenLines = readSplitText(source, path).hiddenLines.filter(({ isWhole }) => isWhole)
     const hiddenIds = listHeadingIds(hiddenLines.map(({ text }) => text))
     const shownIds = listHeadingIds(source.split('\n')).filter(id => !hiddenIds.includes(id))
-    const { authors, by } = readArticleMeta(source, article)
-    return [{ article, hasAuthor: authors.length > 0 || by !== undefined, hiddenIds, shownIds }]
+    const { authors, possibleAuthors } = readArticleMeta(source, article)
+    return [{ article, hasAuthor: authors.length > 0 || possibleAuthors !== undefined, hiddenIds, shownIds }]
   } catch (error) {
     if (error instanceof ArticleError || error instanceof UserError) return []
     throw error

@@ -25,8 +25,8 @@ export interface ArticleMeta {
   date?: string
   updated?: string
   authors: string[]
-  /** The names in `by:`, which are private until `resolveByKey` makes them authors. */
-  by?: { names: string[]; line: number }
+  /** The names in `by` or `params.author`, which are private until `resolvePossibleAuthors` accepts them. */
+  possibleAuthors?: { names: string[]; key: string; line: number }
   /** The authors' institutions, each once. */
   affiliations?: string[]
   tags: string[]

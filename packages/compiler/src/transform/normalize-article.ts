@@ -9,7 +9,7 @@ import { resolveSentinels } from './directives/resolve-sentinels.ts'
 import { keepExcessCells } from './keep-excess-cells.ts'
 import { keepHeadingIds } from './keep-heading-ids.ts'
 import { numberFigures } from './number-figures.ts'
-import { resolveByKey } from './resolve-by-key.ts'
+import { resolvePossibleAuthors } from './resolve-possible-authors.ts'
 import { resolveSpeakerNotes } from './resolve-speaker-notes.ts'
 import { skipTableOfContents } from './skip-table-of-contents.ts'
 import { titleLessonDivs } from './title-lesson-divs.ts'
@@ -27,7 +27,7 @@ export const ARTICLE_TRANSFORMS: readonly ArticleTransform[] = [
   resolveSpeakerNotes,
   // The offsets of key sentences are valid only once the text is final.
   resolveSentinels,
-  resolveByKey,
+  resolvePossibleAuthors,
   skipTableOfContents,
   convertNotesToDirectives,
 ]

@@ -1,5 +1,6 @@
 import type { ArticleMeta } from '../../model/article-meta.ts'
 import type { FrontmatterFields } from './fields.ts'
+import { isObject } from '../../model/is-object.ts'
 import { parseLanguageTag } from '../../text/prose/language-tag.ts'
 import { hasOnlyNames } from '../../text/prose/names.ts'
 import { readInlineReferences } from '../citations/inline-references.ts'
@@ -35,7 +36,7 @@ const FIELD_READERS: FieldReader[] = [
   createDateReader('date'),
   createDateReader('updated'),
   readAuthors,
-  readBy,
+  readPossibleAuthors,
   readAffiliations,
   readTags,
   readLanguage,
@@ -198,19 +199,29 @@ function readAuthors(fields: FrontmatterFields): Partial<ArticleMeta> {
   return { authors: parseAuthorNames(readNames(fields, 'authors', fields.data.author)) }
 }
 
-/** The key can also hold a deadline or a private remark, and other tools give it other kinds of values. */
-function readBy(fields: FrontmatterFields): Partial<ArticleMeta> {
-  const { author, authors, by } = fields.data
-  if (authors || author || !isNameList(by)) return {}
+/** Returns Hugo's `params.author`, unless one of its themes' switches hides that. */
+function findHugoAuthor({ data }: FrontmatterFields): unknown {
+  const params = isObject(data.params) ? data.params : {}
+  const isHidden = [data, params].some(({ hideAuthor, showAuthor }) => hideAuthor === true || showAuthor === false)
+  return isHidden ? undefined : (params.authors ?? params.author)
+}
 
-  const values = readNames(fields, 'by').filter(Boolean)
-  if (values.length === 0) return {}
+/** These keys can also hold a deadline or a private remark, and other tools give them other kinds of values. */
+function readPossibleAuthors(fields: FrontmatterFields): Partial<ArticleMeta> {
+  const hugoAuthor = findHugoAuthor(fields)
+  const value = hugoAuthor || fields.data.by
+  if (!isNameList(value) || fields.data.author || readNames(fields, 'authors').length > 0) return {}
 
-  const line = findKeyLine(fields, 'by')
-  const names = values.map(removeAddresses)
-  if (names.every(hasOnlyNames)) return { by: { names, line } }
+  const names = readNames({ ...fields, data: {} }, 'by', value)
+    .filter(Boolean)
+    .map(removeAddresses)
+  if (names.length === 0) return {}
 
-  const message = 'front matter: by is left out: it may hold more than names. To publish it, rename it to author'
+  const key = hugoAuthor ? 'params.author' : 'by'
+  const line = findKeyLine(fields, hugoAuthor ? 'authors?' : 'by')
+  if (names.every(hasOnlyNames)) return { possibleAuthors: { names, key, line } }
+
+  const message = `front matter: ${key} is left out: it may not be a list of full names. To publish it, write author instead`
   return { refused: [{ line, message, isNotice: true }] }
 }
 

@@ -25,7 +25,7 @@ export const nonNameWords = {
     month, year~, quarter, spring, summer, autumn, fall, winter, christmas, easter, deadline, due, soon, launch, release,
     the, of, for, from, by, with, before, after, until, not, no, don't, never, only, please, ask, check~, see, call, send,
     keep, share, needs, review~, approv~, draft, final, pending, todo, internal, embargo~, restricted, unknown, anonymous,
-    author~, name, writer, ghost~, editor~, intern, client, customer, manager, lead, head, team, staff, group, board,
+    name, writer, ghost~, editor~, intern, client, customer, manager, lead, head, team, staff, group, board,
     committee, department, office, legal, marketing, sales, finance, engineering, security, support, resources,
     generated, assistant, agent, model, bot, chat~, code, codex, opus, sonnet, haiku, gemini, copilot, llama, mistral, grok,
     deepseek, qwen, cursor, anthropic, google, microsoft`,

@@ -16,6 +16,34 @@ function publish(fields: string, opening = '') {
 
 const NOTICE = { code: 'frontmatter-value', line: 3, message: expect.stringContaining('by is left out') }
 
+describe('params.author in front matter', () => {
+  it.each([
+    'params:\n  author: Example Author\n  reviewer: ZQ',
+    'params:\n  author: { name: Example Author, email: ZQ@example.org }',
+    'params:\n  authors: [Example Author]\nby: ZQ',
+  ])('publishes only the name in %j', fields => {
+    const { outputs, notices } = publish(fields)
+
+    for (const output of outputs) expect(output).toContain('Example Author')
+    expect(outputs.join()).not.toContain('ZQ')
+    expect(notices).toEqual([])
+  })
+
+  it.each([
+    ['params:\n  author: smith@example.org', '', 1],
+    ['params:\n  author: Rex Smith', 'By Ann Lee', 1],
+    ['params:\n  author: Rex Smith\nauthor: Ann Lee', '', 0],
+    ['params:\n  author: Rex Smith\n  hideAuthor: true', '', 0],
+    ['params:\n  author: Rex Smith\nshowAuthor: false', '', 0],
+    ['params:\n  author: { id: smith }', '', 0],
+  ])('stays private in %j', (fields, opening, noticeCount) => {
+    const { outputs, notices } = publish(fields, opening)
+
+    expect(outputs.join()).not.toMatch(/smith/i)
+    expect(notices.map(({ line }) => line)).toEqual(Array.from({ length: noticeCount }, () => 4))
+  })
+})
+
 describe('by: in front matter', () => {
   it.each([
     'Ann Lee',

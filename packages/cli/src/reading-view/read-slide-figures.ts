@@ -20,6 +20,7 @@ import { createFenceContext, readPublicSource } from '../slidev/fences/restore-f
 import { parseDeck } from '../slidev/parse-deck.ts'
 import { readCaptionIds } from '../slidev/read-component-tags.ts'
 import { loadArticleDiagrams } from './article-diagrams.ts'
+import { createAliasLister } from './index-slides.ts'
 import { inheritPortraitRows } from './inherit-portrait-rows.ts'
 
 export interface SlideDiagram extends DiagramProps {
@@ -127,6 +128,7 @@ export async function readSlideFigures(
     findNamedTag(source, context.diagrams) ??
     (drawn.diagrams.get(source) ?? []).map(({ name }) => formatDiagramTag(name, readProps(source))).join(' ')
 
+  const listAliases = createAliasLister(deck[0]!.frontmatter.moved)
   const slides = new Map<string, SlideFigures>()
   for (const { frontmatter, content } of visible) {
     // A copy may have the same alias, which then opens the first slide.
@@ -134,7 +136,8 @@ export async function readSlideFigures(
     if (slides.has(alias)) continue
 
     const markdown = replaceFences(content, fence => fence.prefix + formatTags(readPublicSource(fence, context)))
-    slides.set(alias, readFigures(markdown, frontmatter.captions, isDiagram))
+    const figures = readFigures(markdown, frontmatter.captions, isDiagram)
+    for (const name of listAliases(alias)) slides.set(name, figures)
   }
   return { slides, svgs }
 }

@@ -4,6 +4,7 @@ import { reportNoteClicks } from './checks/report-note-clicks.ts'
 import { applyLayouts } from './fit/apply-layouts.ts'
 import { addFootnotes, reserveFootnoteSpace } from './fit/footnotes.ts'
 import { splitToFit } from './fit/split-to-fit.ts'
+import { hyphenateAliases } from './links/hyphenate-aliases.ts'
 import { resolveLinks } from './links/resolve-links.ts'
 import { assignRouteAliases } from './links/route-aliases.ts'
 import { showLinkAddresses } from './links/show-link-addresses.ts'
@@ -53,6 +54,7 @@ export const SLIDE_TRANSFORMS: readonly SlideTransform[] = [
   addKickers,
   assignRouteAliases,
   replaceBareHeadings,
+  hyphenateAliases,
   arrangeTitleSlides,
   resolveLinks,
   reportNoteClicks,

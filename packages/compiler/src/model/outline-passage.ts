@@ -5,7 +5,7 @@ import { getStartLine } from './nodes.ts'
 
 /** A slide of an outline that the reading view shows, because the article lacks its picture, quiz or credit. */
 export interface OutlinePassage {
-  /** The slide's route alias. */
+  /** The slide's route alias, or its former one. */
   alias: string
   title: PhrasingContent[]
   blocks: RootContent[]

@@ -26,6 +26,8 @@ export interface Slide {
   chapterIds?: string[]
   /** Its route alias, unique in the deck. */
   alias: string
+  /** The alias that its ID gives, if `hyphenateAliases` replaced that. */
+  formerAlias?: string
   /** Other aliases whose URLs lead here, such as those of slides that `--minutes` dropped. */
   droppedAliases?: string[]
   /** Lines of the article that it comes from. `file` is set if that is the base article. */

@@ -172,7 +172,8 @@ export function listOutlinePassages(
     // The article's copy of the cover's picture may be far from this credit.
     const content = takeNewContent(slide, isCover ? new Set() : shown, hasNewCredit)
     const after = { sectionId: anchor.sectionId, line: anchor.last }
-    if (content) passages.push({ ...content, config: { ...content.config, credit }, alias: slide.alias, after })
+    const alias = slide.formerAlias ?? slide.alias
+    if (content) passages.push({ ...content, config: { ...content.config, credit }, alias, after })
   }
   return passages
 }

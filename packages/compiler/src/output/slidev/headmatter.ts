@@ -14,6 +14,7 @@ export function createHeadmatter(
 ): Headmatter {
   const { article, language, structure, options } = context
   const moved = options.short ? {} : findMovedSections(structure, slides, article.meta.bareHeadings)
+  for (const { alias, formerAlias } of slides) if (formerAlias) moved[formerAlias] = alias
 
   return {
     ...createDefaults(article.meta, language),

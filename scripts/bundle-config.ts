@@ -16,6 +16,7 @@ const ENTRIES = [
   // Processes and threads
   'packages/cli/src/podium.ts',
   'packages/cli/src/deck/compiler-worker.ts',
+  'packages/cli/src/deck/pdf-figure-process.ts',
   // Libraries
   'packages/cli/src/index.ts',
   'packages/cluster/index.ts',

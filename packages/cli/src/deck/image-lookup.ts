@@ -29,6 +29,8 @@ import {
 import { isCopy, resolveCopyPaths } from '../remote-images/copies.ts'
 import { sanitizeSvg } from '../remote-images/sanitize-svg.ts'
 import { findOnDisk, parseAbsolutePath } from './absolute-path.ts'
+import { createGraphicsSearch } from './latex-graphics.ts'
+import { renderPdfFigure } from './pdf-figure.ts'
 import { createSiteResolver } from './resolve-site-generator-paths.ts'
 
 /** An image lookup, and the files to write next to the deck (absolute path → bytes). */
@@ -41,10 +43,11 @@ export interface ImageFiles {
   requestedPaths: Set<string>
 }
 
-const EXTENSIONS = new Set(['.png', '.jpg', '.jpeg', '.gif', '.svg', '.webp', '.avif'])
+const EXTENSIONS = new Set(['.png', '.jpg', '.jpeg', '.gif', '.svg', '.webp', '.avif', '.pdf'])
 /** Formats that phones and cameras record but browsers don't play. */
 const RE_UNSUPPORTED_VIDEO = /^\.(?:avi|mkv|wmv|mpe?g|3gp|flv|mts)$/
 const RE_DISK_PREFIX = /^(?:file:|[a-z]:)(?:[\\/]|%5C)/i
+const RE_LATER_PAGE = /#(?:.*&)?page=(?!1(?:&|$))/
 const RE_DATA = /^data:image\/(png|jpe?g|gif|webp);base64,([\w+/=\s]+)$/i
 export const MAX_IMAGE_BYTES = 20_000_000
 const MAX_VIDEO_BYTES = 300_000_000
@@ -65,6 +68,7 @@ export function createImageLookup(
   embedded?: ReadonlyMap<string, Uint8Array>,
 ): ImageFiles {
   const site = createSiteResolver(article)
+  const listGraphicsFiles = createGraphicsSearch(article)
   const files = new Map<string, Uint8Array>()
   const drawings = new Map<string, string>()
   const drawingSources = new Map<string, string>()
@@ -108,12 +112,18 @@ export function createImageLookup(
     const svg = sanitizeSvg(Buffer.from(source))
     return svg ? addFile(Buffer.from(svg), 'image', '.svg') : { problem: 'is not valid SVG. Correct its code block' }
   }
+  const addPdfFigure = (pdf: Uint8Array, name: string): ReturnType<ImageLookup> => {
+    const page = renderPdfFigure(pdf)
+    return 'problem' in page ? page : { ...addFile(page.png, name, '.png'), isNewlyRead: true }
+  }
   const readImage = (path: string, requestedPath = path): ReturnType<ImageLookup> => {
     const extension = extname(requestedPath).toLowerCase()
     try {
       const maxBytes = isMediaFile(extension) ? MAX_VIDEO_BYTES : MAX_IMAGE_BYTES
       if (statSync(path).size > maxBytes) return { problem: `is larger than ${maxBytes / 1e6} MB. Reduce its size` }
       const bytes = readFileSync(path)
+      if (extension === '.pdf') return addPdfFigure(bytes, toSlug(path, extension))
+
       const drawing = isDrawingFile(requestedPath) && addDrawingFile(decodeIncludedText(bytes), relative('.', path))
       if (drawing) return drawing
 
@@ -143,23 +153,21 @@ export function createImageLookup(
     if (findOnDisk(absolutePath)) return { problem: `is outside the project, or in a hidden folder. ${fix}` }
     return isLocalPath(requestedPath) ? { problem: `not found in the project. ${fix}` } : undefined
   }
-  const lookup: ImageLookup = url => {
-    if (isRemoteUrl(url)) return lookupCopy(url)
-    const data = RE_DATA.exec(url)
-    if (data) return addFile(Buffer.from(data[2]!, 'base64'), 'image', `.${data[1]!.toLowerCase()}`)
-    if (/^[a-z][a-z0-9+.-]*:/i.test(url) && !RE_DISK_PREFIX.test(url))
-      return { problem: 'has an unsupported URL. Save the file next to the article' }
-    const requestedPath = decodeUrl(url.split(/[?#]/)[0]!)
+  const lookupFile = (requestedPath: string, url: string): ReturnType<ImageLookup> => {
     const extension = extname(requestedPath).toLowerCase()
     if (RE_UNSUPPORTED_VIDEO.test(extension))
       return { problem: "is in a video format that browsers can't play. Convert it to MP4" }
     if (!EXTENSIONS.has(extension) && !isMediaFile(extension)) {
       return {
-        problem: 'has an unsupported format. Use PNG, JPEG, GIF, SVG, WebP, AVIF, MP4, MOV, WebM or MP3',
+        problem: 'has an unsupported format. Use PNG, JPEG, GIF, SVG, WebP, AVIF, PDF, MP4, MOV, WebM or MP3',
       }
     }
+    if (extension === '.pdf' && RE_LATER_PAGE.test(url))
+      return { problem: "names a later page, but only a PDF's first page can be shown. Save that page as its own file" }
+
     const embeddedImage = embedded?.get(requestedPath)
-    if (embeddedImage) return addFile(embeddedImage, toSlug(requestedPath, extension), extension)
+    if (embeddedImage && extension !== '.pdf')
+      return addFile(embeddedImage, toSlug(requestedPath, extension), extension)
     const onDisk = RE_DISK_PREFIX.test(requestedPath) && lookupAbsolutePath(requestedPath)
     if (onDisk) return onDisk
     const path = site.find(requestedPath)
@@ -169,14 +177,49 @@ export function createImageLookup(
     if (warning) return { problem: warning }
     return lookupAbsolutePath(requestedPath) ?? { problem: 'not found. Add the file, or fix the path' }
   }
+  /** Searches as LaTeX does. Returns undefined if that finds no file. */
+  const lookupGraphics = (name: string, url: string): ReturnType<ImageLookup> | undefined => {
+    const paths = listGraphicsFiles(name)
+    if (paths.length === 0) return undefined
+
+    let failure: { problem: string } | undefined
+    for (const path of paths.filter(candidate => site.find(candidate))) {
+      const found = lookupFile(path, url)
+      if ('url' in found) return { ...found, isNewlyRead: true }
+      failure ??= found
+    }
+    return (
+      failure ??
+      (extname(name) ? undefined : { problem: 'not found as PDF, PNG or JPEG. Add the file, or fix the path' })
+    )
+  }
+  const lookup: ImageLookup = url => {
+    if (isRemoteUrl(url)) return lookupCopy(url)
+    const data = RE_DATA.exec(url)
+    if (data) return addFile(Buffer.from(data[2]!, 'base64'), 'image', `.${data[1]!.toLowerCase()}`)
+    if (/^[a-z][a-z0-9+.-]*:/i.test(url) && !RE_DISK_PREFIX.test(url))
+      return { problem: 'has an unsupported URL. Save the file next to the article' }
+
+    const requestedPath = decodeUrl(url.split(/[?#]/)[0]!)
+    const found = lookupFile(requestedPath, url)
+    return 'url' in found ? found : (lookupGraphics(requestedPath, url) ?? found)
+  }
   const lookupRegion: ImageLookup = url => {
     const whole = lookup(url)
     if ('problem' in whole || whole.drawing) return whole
     const crop = cropImage(url, files.get(join(dirname(output), whole.url))!, whole)
     if (!crop) return whole
     const detail = addFile(Buffer.from(crop.svg), 'detail', '.svg')
-    const { hasLightInk, isDownloaded, relativePath } = whole
-    return { ...detail, hasLightInk, isDownloaded, relativePath, storedSize: crop.storedSize, wholeUrl: whole.url }
+    const { hasLightInk, isDownloaded, isNewlyRead, relativePath } = whole
+    return {
+      ...detail,
+      hasLightInk,
+      isDownloaded,
+      isNewlyRead,
+      relativePath,
+      storedSize: crop.storedSize,
+      wholeUrl: whole.url,
+    }
   }
   return {
     files,

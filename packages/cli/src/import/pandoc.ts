@@ -5,7 +5,13 @@ import { strFromU8, strToU8 } from 'fflate'
 import { ArticleError, decodeText } from '#compiler/utils'
 /** Imports reStructuredText, LaTeX, RTF and OpenDocument files with the user's pandoc. */
 import { MAX_UNPACKED_BYTES, unpack } from '#formats/documents'
-import { adaptPandocMarkdown, prepareLatex, prepareOpenDocument, prepareRichText } from '#formats/pandoc'
+import {
+  adaptPandocMarkdown,
+  convertEmbeddedPdfs,
+  prepareLatex,
+  prepareOpenDocument,
+  prepareRichText,
+} from '#formats/pandoc'
 import { cropImage } from './crop-image.ts'
 import { embedPandocImages } from './embed-pandoc-images.ts'
 
@@ -87,8 +93,9 @@ export async function convertWithPandoc({ path, bytes }: ImportedFile): Promise<
     const source = format === 'tex' ? prepareLatex(text, removed) : text
     const { output, log } = await runSandboxed(path, strToU8(source), [...args, '--shift-heading-level-by=1'])
     const guess = encoding === 'windows-1252' ? ['the file was read as Windows-1252: check its accents'] : []
+    const markdown = adaptPandocMarkdown(strFromU8(output))
     return {
-      files: [{ path, bytes: strToU8(adaptPandocMarkdown(strFromU8(output))) }],
+      files: [{ path, bytes: strToU8(format === 'tex' ? convertEmbeddedPdfs(markdown) : markdown) }],
       warnings: Array.from(removed, type => ({ type, locations: [] })),
       messages: [...guess, ...readMessages(log)],
     }

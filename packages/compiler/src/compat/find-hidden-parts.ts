@@ -8,6 +8,7 @@ import type { HiddenParts } from '../model/hidden-parts.ts'
 import type { ImageLookup } from '../model/image-lookup.ts'
 import { locateLine } from '../model/article.ts'
 import { ArticleError } from '../model/diagnostics.ts'
+import { isPlainImage } from '../model/image-lookup.ts'
 import { isMediaUrl } from '../model/media.ts'
 import { getStartLine } from '../model/nodes.ts'
 import { getLoadedBibtexParser } from '../parse/citations/bibliography.ts'
@@ -35,13 +36,13 @@ export type HidingOptions = Pick<
 > & { isOutline?: boolean }
 
 /**
- * Returns the lookup of 0.9.0, which had no `.mov` files, absolute paths or orientations. It adds each medium for which
- * that makes no difference to `mediaUrls`.
+ * Returns the lookup of 0.9.0, which had no `.mov` or PDF files, absolute paths, LaTeX search or orientations. It adds
+ * each medium for which that makes no difference to `mediaUrls`.
  */
 function createReleasedLookup(findImage: ImageLookup, mediaUrls: Set<string>): ImageLookup {
   return (url, source) => {
     const found = RE_MOV.test(url) ? undefined : findImage(url, source)
-    if (!found || ('url' in found && found.relativePath)) return UNUSABLE
+    if (!found || ('url' in found && !isPlainImage(found))) return UNUSABLE
 
     if (isMediaUrl(url)) mediaUrls.add(url)
     return 'url' in found ? { ...found, ...found.storedSize } : UNUSABLE

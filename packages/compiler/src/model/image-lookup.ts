@@ -58,9 +58,16 @@ export interface FoundImage {
   warning?: string
   /** Set if it was found by an absolute path on the author's disk: its path from the article. */
   relativePath?: string
+  /** It is a PDF's page, or a file that only LaTeX's search finds. The frozen compiler must not see it. */
+  isNewlyRead?: boolean
   drawing?: FoundDrawing
   /** It is the saved copy of a remote image. Any other result for a remote URL in the text is ignored. */
   isDownloaded?: boolean
+}
+
+/** Whether a lookup found an image by its plain path, as it always has. */
+export function isPlainImage(found: FoundImage): boolean {
+  return found.relativePath === undefined && !found.isNewlyRead
 }
 
 /** An image on another site that would be shown if it had a copy. */

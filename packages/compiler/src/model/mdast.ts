@@ -147,7 +147,7 @@ declare module 'mdast' {
     missing?: boolean
     /** The URLs of the images that this link or local match stands for until they are downloaded. */
     remoteImages?: string[]
-    /** The videos, sounds and images with absolute paths in a paragraph without text, by the URLs that were looked up. */
+    /** The videos, sounds and images that aren't `isPlainImage` in a paragraph without text, by the URLs that were looked up. */
     mediaUrls?: string[]
     /** A fence's file or an embedded page's name, which the frozen compiler drops. See `findUnreadFiles`. */
     isNewlyRead?: true

@@ -22,6 +22,7 @@ import {
   wrapOrientedWebp,
 } from '#formats/images'
 
+const RE_PDF = /^[^?#]*\.pdf(?:[?#]|$)/i
 const RE_DATA_URL = /^data:image\/(png|jpe?g|gif|webp);base64,(.+)$/i
 
 /** Resolves the article's references against the files that the user opened. */
@@ -121,6 +122,9 @@ export class InputFiles {
         return (
           this.#addDrawing(source, url, findPhoto) ?? { problem: 'has its own colours. Save its code block as a file' }
         )
+
+      if (RE_PDF.test(url) && !isRemoteUrl(url))
+        return { problem: 'is a PDF, which only the podium command can draw. Save the figure as PNG or SVG' }
 
       const [, type, data] = RE_DATA_URL.exec(url) ?? []
       const path = data ? '' : this.#resolveImagePath(url)

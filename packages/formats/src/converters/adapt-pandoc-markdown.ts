@@ -5,16 +5,30 @@ import { parseCached } from '#compiler/source'
 import { formatFrontmatter } from './serialize-markdown.ts'
 
 const RE_FRONTMATTER = /^---\n([\s\S]*?)\n---\n/
+const RE_EMBEDDED_PDF = /<embed(?= src="[^"]*\.pdf[#"])/gi
 
-function listTextNodes(node: Nodes): Nodes[] {
-  return node.type === 'text' ? [node] : 'children' in node ? node.children.flatMap(listTextNodes) : []
+function listLeaves(node: Nodes, type: 'text' | 'html'): Nodes[] {
+  if (node.type === type) return [node]
+  return 'children' in node ? node.children.flatMap(child => listLeaves(child, type)) : []
+}
+
+/** pandoc writes an `\includegraphics` of a PDF as `<embed>` if it has a size or a label. */
+export function convertEmbeddedPdfs(markdown: string): string {
+  const spans = listLeaves(parseCached(markdown), 'html').map(({ position }) => ({
+    start: position?.start.offset ?? 0,
+    end: position?.end.offset ?? 0,
+  }))
+
+  return markdown.replace(RE_EMBEDDED_PDF, (tag, offset: number) =>
+    spans.some(({ start, end }) => start <= offset && offset < end) ? '<img' : tag,
+  )
 }
 
 /** pandoc escapes "[1]" as `\[1\]`, which the compiler reads as a formula. */
 function encodeBrackets(markdown: string): string {
   let result = ''
   let end = 0
-  for (const { position } of listTextNodes(parseCached(markdown))) {
+  for (const { position } of listLeaves(parseCached(markdown), 'text')) {
     const [from = end, to = end] = [position?.start.offset, position?.end.offset]
     const text = markdown
       .slice(from, to)

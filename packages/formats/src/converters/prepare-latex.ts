@@ -12,6 +12,8 @@ const RE_NO_SLIDE = /^(?:\[[^\]]*\])?<(?:(?:presentation|beamer|all):)?0[|>]/
 const RE_NOT_CONDITIONAL = /^\\if(?:f|thenelse|toggle|bool|boolexpr|def|undef|strequal|strempty|blank|language)$/
 /** A definition, with its indented lines, that tests a switch or discards its content. */
 const RE_SWITCHED = /^(?:.|\n[ \t{])*?\\(?:if|comment|setbox)/
+const RE_GRAPHICS = /\\includegraphics\*?\s*\[([^\]]{0,500})\]\s*\{[^{}]*(?=\})/g
+const RE_PAGE_OPTION = /\bpage\s*=\s*\{?([\w\\]+)/
 const MAX_DEFINITION_LENGTH = 1000
 
 type Range = [start: number, end: number]
@@ -77,9 +79,24 @@ function findWhiteText(code: string): Range[] {
   return ranges
 }
 
+function maskInertText(source: string): string {
+  return source.replaceAll(RE_INERT, text => text.replaceAll(/./g, ' '))
+}
+
+/** pandoc drops the `page` option, and the PDF's first page would be published in place of that one. */
+function movePagesToFileNames(source: string): string {
+  const code = maskInertText(source)
+
+  return source.replaceAll(RE_GRAPHICS, (command, options: string, offset: number) => {
+    const page = RE_PAGE_OPTION.exec(options)?.[1]
+    return page && code[offset] === '\\' ? `${command}#page=${page}` : command
+  })
+}
+
 /** Line numbers are preserved. */
-export function prepareLatex(source: string, warnings: WarningSink): string {
-  const code = source.replaceAll(RE_INERT, text => text.replaceAll(/./g, ' '))
+export function prepareLatex(written: string, warnings: WarningSink): string {
+  const source = movePagesToFileNames(written)
+  const code = maskInertText(source)
   const printsAnswers =
     /\\printanswers(?:true)?\b|\\documentclass\s*\[[^\]]*\banswers\b/.test(code) && !/\\noprintanswers\b/.test(code)
   const ranges = [

@@ -5,6 +5,7 @@ import type { FoundImage, ImageLookup } from '../../model/image-lookup.ts'
 import type { NormalizeContext } from '../article-transform.ts'
 import { isImageBlock } from '../../model/blocks.ts'
 import { formatLabel } from '../../model/generated-labels.ts'
+import { isPlainImage } from '../../model/image-lookup.ts'
 import { isMediaFile } from '../../model/media.ts'
 import { createText, getStartLine, withData } from '../../model/nodes.ts'
 import { isRemoteUrl, normalizeRemoteUrl } from '../../model/remote-url.ts'
@@ -129,7 +130,7 @@ export function resolveImages(article: Article, { language, findImage }: Normali
   return { ...article, tree: { ...article.tree, children } }
 }
 
-export function withFile(image: Image, { url, drawing, ...data }: FoundImage): Image {
+export function withFile(image: Image, { url, drawing, isNewlyRead, ...data }: FoundImage): Image {
   return {
     ...image,
     url,
@@ -141,9 +142,9 @@ function isMedia({ url }: Image): boolean {
   return isMediaFile(getFileName(url))
 }
 
-function hasAbsolutePath({ url, data }: Image, locate: ImageLookup): boolean {
+function isNewlyFound({ url, data }: Image, locate: ImageLookup): boolean {
   const found = data?.private || isRemoteUrl(url) ? undefined : locate(url)
-  return found !== undefined && 'url' in found && found.relativePath !== undefined
+  return found !== undefined && 'url' in found && !isPlainImage(found)
 }
 
 function markMediaParagraph(node: Nodes, locate: ImageLookup): Nodes | undefined {
@@ -152,7 +153,7 @@ function markMediaParagraph(node: Nodes, locate: ImageLookup): Nodes | undefined
   if (node.type !== 'paragraph') return undefined
 
   const urls = findNodes(node, 'image')
-    .filter(image => isMedia(image) || hasAbsolutePath(image, locate))
+    .filter(image => isMedia(image) || isNewlyFound(image, locate))
     .map(({ url }) => (isRemoteUrl(url) ? normalizeRemoteUrl(url) : url))
   const hasText = urls.length > 0 && findNodes(node, 'text').some(({ value }) => value.trim() !== '')
   return urls.length > 0 && !hasText ? withData(node, { mediaUrls: urls }) : node
@@ -192,7 +193,7 @@ function findLocalMatch(url: string, locate: ImageLookup): { path: string; found
   for (let from = 0; from < tries; from++) {
     const path = `/${parts.slice(from).join('/')}`
     const found = locate(path)
-    if (!('problem' in found) && !found.relativePath) return { path, found }
+    if (!('problem' in found) && isPlainImage(found)) return { path, found }
   }
   return undefined
 }

@@ -12,7 +12,6 @@ import { isPlainImage } from '../model/image-lookup.ts'
 import { isMediaUrl } from '../model/media.ts'
 import { getStartLine } from '../model/nodes.ts'
 import { getLoadedBibtexParser } from '../parse/citations/bibliography.ts'
-import { hideSkippedHtml } from './hide-skipped-html.ts'
 import * as bundle from './v0.9/bundle.js'
 
 export const RANGE_MARKERS = '<!-- slide: hide start --> and <!-- slide: hide end -->'
@@ -90,8 +89,7 @@ export function findHiddenParts(source: string, article: Article, options: Hidin
   if (!directive) return undefined
 
   try {
-    if (options.hiddenParts?.source === source) return options.hiddenParts
-    return hideSkippedHtml(runBundle(source, article, options), article)
+    return options.hiddenParts?.source === source ? options.hiddenParts : runBundle(source, article, options)
   } catch (cause) {
     const { file, line } = locateLine(article, directive.line)
     const message = `can't tell what slide: this, hide hides here. Remove it, and put the text between ${RANGE_MARKERS}`

@@ -8,6 +8,7 @@ import { getStartLine, withData } from '../model/nodes.ts'
 import { findFootnoteNumbers } from '../transform/public-content.ts'
 import { assertPublicSceneFiles } from './assert-public-scene-files.ts'
 import { findUnreadFiles } from './find-unread-files.ts'
+import { hideSkippedHtml } from './hide-skipped-html.ts'
 import { getLineId, indexLeaves, listLineIds, listSourceLeaves } from './leaves.ts'
 import { removeHiddenDirectives } from './remove-hidden-directives.ts'
 import { keepTitle, removeDeadLinks } from './removed-headings.ts'
@@ -99,9 +100,10 @@ function placeFootnotes(blocks: RootContent[]): RootContent[] {
  * Removes what `slide: this, hide` hides, and the directive itself.
  * @throws {ArticleError} if a scene that stays reads a hidden code block
  */
-export function removeHiddenParts(whole: Article, parts: HiddenParts | undefined, target: HidingTarget): Article {
-  if (!parts) return whole
+export function removeHiddenParts(whole: Article, released: HiddenParts | undefined, target: HidingTarget): Article {
+  if (!released) return whole
 
+  const parts = hideSkippedHtml(released, whole)
   const article = pinHeadingIds(whole)
   const leaves = listSourceLeaves(article.tree.children, article)
   const trimmed = findTrimmedLeaves(leaves, article, parts, target)

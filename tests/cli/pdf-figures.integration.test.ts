@@ -13,8 +13,8 @@ import { InputFiles } from '../../packages/editor/src/worker/input-files.ts'
 import { hasPandoc } from '../../packages/formats/test/converters/helpers.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'podium-pdf-'))
-afterAll(() => rmSync(folder, { recursive: true }))
 afterEach(() => vi.unstubAllEnvs())
+afterAll(() => rmSync(folder, { recursive: true }))
 
 function addFile(name: string, content: string | Uint8Array): string {
   const path = join(folder, name)

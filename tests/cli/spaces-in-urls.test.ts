@@ -44,7 +44,7 @@ describe('a heading with special spaces', () => {
 
   it('keeps its links and its entry in the deck config', () => {
     const source = '# Retries\n\n## Back\u00A0off\n\nWait.\n\n## Next\n\nSee [above](#backoff).\n'
-    const deckConfig = { article: 'a.md', slides: { backoff: { minutes: 7 } } }
+    const deckConfig = { article: 'a.md', language: 'en', output: 'slides.md', slides: { backoff: { minutes: 7 } } }
     const { text, slides, warnings } = compile(source, { file: 'a.md', deckConfig })
 
     expect(text).toContain('[above](/back-off)')

@@ -40,7 +40,7 @@ describe('params.author in front matter', () => {
     const { outputs, notices } = publish(fields, opening)
 
     expect(outputs.join()).not.toMatch(/smith/i)
-    expect(notices.map(({ line }) => line)).toEqual(Array.from({ length: noticeCount }, () => 4))
+    expect(notices.map(({ line }) => line)).toEqual(Array.from({ length: noticeCount }).fill(4))
   })
 })
 

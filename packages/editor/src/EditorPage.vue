@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { useEventListener, useResizeObserver } from '@vueuse/core'
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue'
+import { getLatinKey } from '#client/keys'
 import { article, canUndo, isChanged, isOpen, saveTarget, sourceArchive, undo } from './article-state.ts'
 import ArticlePane from './ArticlePane.vue'
 import { pickFiles, readDroppedFiles } from './file-input.ts'
@@ -122,7 +123,7 @@ useEventListener('beforeunload', event => isChanged.value && event.preventDefaul
 useEventListener('keydown', (event: KeyboardEvent) => {
   const { key } = event
   if (isInField(event) || isPresenting.value) return
-  const command = event.ctrlKey || event.metaKey ? { z: undo, s: saveArticle }[key] : undefined
+  const command = event.ctrlKey || event.metaKey ? { z: undo, s: saveArticle }[getLatinKey(event)] : undefined
   if (command) {
     event.preventDefault()
     void command()

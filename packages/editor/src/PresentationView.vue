@@ -2,6 +2,7 @@
 import type { PresenterRequest, PresenterState } from './presenter-protocol.ts'
 import { useEventListener, useTimeoutFn } from '@vueuse/core'
 import { computed, ref, watch } from 'vue'
+import { getShortcutKey } from '#client/keys'
 import { brandingStyle } from './apply-branding.ts'
 import { getAsset } from './asset-store.ts'
 import { translate } from './i18n.ts'
@@ -69,7 +70,7 @@ useEventListener(
 useEventListener('keydown', event => {
   const request = getStepForKey(event.key)
   const shortcut = { n: openPresenterWindow, Escape: end, Home: () => (position.value = { no: 1, click: 0 }) }[
-    event.key
+    getShortcutKey(event)
   ]
   if (!request && !shortcut) return
   event.preventDefault()

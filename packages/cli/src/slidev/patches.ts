@@ -37,6 +37,8 @@ const CLIENT_PATCHES: Patch[] = [
     '<div\n      :key="[sharedState.cursor.x, sharedState.cursor.y].join()"\n      class="pointer-dot"',
   ],
   ['internals/Goto.vue', 'id="slidev-goto-dialog"', 'id="slidev-goto-dialog" role="dialog" aria-label="Goto..."'],
+  // `g` may have been pressed before the dialog loaded.
+  ['internals/Goto.vue', 'blur()\n  }\n})', 'blur()\n  }\n}, { immediate: true })'],
   // Number an appendix A1, A2… as the footer does.
   ['internals/Goto.vue', SCRIPT_START, IMPORT_SLIDE_NUMBER],
   [
@@ -105,8 +107,6 @@ function deferImport(file: string, folder: string, name: string): Patch {
 const DEFERRING_PATCHES: Patch[] = [
   deferImport('@slidev/client/pages/play.vue', '../internals', 'Controls'),
   deferImport('@slidev/client/pages/play.vue', '../internals', 'NavControls'),
-  // `g` may have been pressed before the dialog loaded.
-  ['@slidev/client/internals/Goto.vue', 'blur()\n  }\n})', 'blur()\n  }\n}, { immediate: true })'],
   // To compile this one's props, Vue loads TypeScript.
   deferImport('@slidev/client/internals/SlidesShow.vue', '.', 'DragControl'),
   [

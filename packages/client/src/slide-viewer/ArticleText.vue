@@ -2,6 +2,7 @@
 import type { SlideInfo } from '@slidev/types'
 import { useNav } from '@slidev/client'
 import { computed, onMounted, onUnmounted, ref, watch } from 'vue'
+import { getShortcutKey } from '../shared/shortcut-keys.ts'
 import { useMessages } from '../slide/useMessages.ts'
 import { articleTexts } from './article-texts.ts'
 import { currentSectionId } from './sync-site-header.ts'
@@ -48,16 +49,9 @@ watch(isBeside, now => {
   }
 })
 
-function handleKeydown({ key, target, ctrlKey, metaKey, altKey }: KeyboardEvent) {
-  if (
-    key === 'r' &&
-    !ctrlKey &&
-    !metaKey &&
-    !altKey &&
-    !(target as Element).closest('input, textarea, select, [contenteditable]')
-  ) {
-    isBeside.value = !isBeside.value
-  }
+function handleKeydown(event: KeyboardEvent) {
+  const isTyping = (event.target as Element).closest?.('input, textarea, select, [contenteditable]')
+  if (getShortcutKey(event) === 'r' && !isTyping) isBeside.value = !isBeside.value
 }
 onMounted(() => {
   try {

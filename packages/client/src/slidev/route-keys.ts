@@ -1,9 +1,12 @@
 /** Slidev ignores every shortcut while a button, a link or an input has focus, and a click leaves the focus there. */
 import { activeElement } from '@slidev/client/state/storage.ts'
+import { getLatinKey, getShortcutKey } from '../shared/shortcut-keys.ts'
 
 const PAGE_KEYS = ['PageDown', 'PageUp']
 /** These navigate, and also operate a control. */
 const SHARED_KEYS = [' ', 'ArrowRight', 'ArrowLeft', 'ArrowDown', 'ArrowUp']
+/** Slidev acts on these with any modifier, and only on a Latin layout. */
+const SLIDEV_LETTERS = ['d', 'f', 'g', 'o']
 const NON_TEXT_INPUTS = ['button', 'checkbox', 'color', 'file', 'image', 'radio', 'range', 'reset', 'submit']
 /** Interactive mode has `data-keeps-keys`, and handles a clicker itself. */
 const KEEPS_KEYS_SELECTOR = 'textarea, [role=textbox], [data-keeps-keys]'
@@ -22,7 +25,8 @@ function keepsAllKeys(control: Element): boolean {
 }
 
 /** Enter, Tab and the modifiers stay with a clicked control, so that you can go on from there with the keyboard. */
-function isMeantForSlides({ key }: KeyboardEvent, isClicked: boolean): boolean {
+function isMeantForSlides(event: KeyboardEvent, isClicked: boolean): boolean {
+  const key = getLatinKey(event)
   if (PAGE_KEYS.includes(key) || key === 'Escape') return true
   return isClicked && (SHARED_KEYS.includes(key) || key.length === 1)
 }
@@ -37,6 +41,20 @@ function redirectKey(event: KeyboardEvent): void {
 /** Slidev listens on the window. It would navigate while a select, a summary or a video uses the key. */
 function hideFromSlidev(event: KeyboardEvent): void {
   if (findControl(event) && SHARED_KEYS.includes(event.key)) event.stopPropagation()
+}
+
+/** Keeps a letter from Slidev if it belongs to the browser, and sends the Latin letter for one of another script. */
+function correctSlidevLetter(event: KeyboardEvent): void {
+  if (!SLIDEV_LETTERS.includes(getLatinKey(event).toLowerCase())) return
+
+  const key = getShortcutKey(event)
+  if (!key) return event.stopPropagation()
+
+  const control = findControl(event)
+  if (key === event.key || event.repeat || (control && keepsAllKeys(control))) return
+
+  const target = control ?? document.body
+  for (const type of ['keydown', 'keyup']) target.dispatchEvent(new KeyboardEvent(type, { key, bubbles: true }))
 }
 
 /**
@@ -76,4 +94,5 @@ export function routeKeys(): void {
   addEventListener('focusin', event => (isAfterClick ||= findControl(event)?.matches(':focus-visible') === false))
   addEventListener('keydown', routeKey, { capture: true })
   document.addEventListener('keydown', hideFromSlidev)
+  document.addEventListener('keydown', correctSlidevLetter)
 }

@@ -1,10 +1,11 @@
 /** The T key, which opens a scene's controls or interactive mode. */
 import { watch } from 'vue'
+import { getShortcutKey } from '#client/keys'
 import { useNav } from '#client/slide'
 import { cancelTypeAhead, startTypeAhead } from './type-ahead.ts'
 
-export function isOpenKey({ key, altKey, ctrlKey, metaKey, target }: KeyboardEvent): boolean {
-  return key === 't' && !altKey && !ctrlKey && !metaKey && !(target as Element).closest?.('input, textarea, select')
+export function isOpenKey(event: KeyboardEvent): boolean {
+  return getShortcutKey(event) === 't' && !(event.target as Element).closest?.('input, textarea, select')
 }
 
 /** A scene listens only once its slide is mounted. Until then, this holds the key and the command that follows it. */

@@ -1,4 +1,5 @@
 import { onMounted, onUnmounted } from 'vue'
+import { getShortcutKey } from '#client/keys'
 import { useNav } from '#client/slide'
 import { getPresentation } from './session-store.ts'
 
@@ -12,7 +13,7 @@ function isTyping(target: Element): boolean {
 /** A clicker's blank button sends a full stop, which starts no command. Call this for the keys of a command field. */
 export function handleBlankButton(event: KeyboardEvent): void {
   const field = document.activeElement as HTMLInputElement | HTMLTextAreaElement
-  if (event.key !== '.' || field.value.trim()) return
+  if (getShortcutKey(event) !== '.' || field.value.trim()) return
 
   event.preventDefault()
   if (!event.repeat) getPresentation().toggleBlackScreen?.()
@@ -23,8 +24,9 @@ export function handleBlankButton(event: KeyboardEvent): void {
  * off. PageDown and PageUp leave interactive mode and take a step; `b` and `.` toggle the black screen.
  */
 export function useClicker(isActive: () => boolean, leave: () => void): void {
-  function findAction({ key, target }: KeyboardEvent): (() => void) | undefined {
-    const element = target as Element
+  function findAction(event: KeyboardEvent): (() => void) | undefined {
+    const key = getShortcutKey(event)
+    const element = event.target as Element
     // Leaving the slide would discard the edits.
     if (element.closest?.('.terminal-editor')) return undefined
     if (key === 'b' || key === '.') return isTyping(element) ? undefined : getPresentation().toggleBlackScreen
@@ -36,7 +38,7 @@ export function useClicker(isActive: () => boolean, leave: () => void): void {
   }
 
   function onKeydown(event: KeyboardEvent) {
-    if (!isActive() || event.altKey || event.ctrlKey || event.metaKey || event.isComposing) return
+    if (!isActive() || event.isComposing) return
     const action = findAction(event)
     if (!action) return
     event.preventDefault()

@@ -1,6 +1,7 @@
 import type { ClusterClient } from './cluster-client.ts'
 import type { OutputLine, ShellState } from './protocol.ts'
 import { ref, shallowRef } from 'vue'
+import { getLatinKey } from '#client/keys'
 import { applyCompletion } from '../apply-completion.ts'
 
 /** Matches a manifest that was pasted without a command. */
@@ -134,7 +135,7 @@ export function useShell({ ask, printed }: Pick<ClusterClient, 'ask' | 'printed'
     const { key, altKey, ctrlKey, metaKey, shiftKey } = event
     const isCharacter = key.length === 1 && !altKey && !ctrlKey && !metaKey
     const isHandled = key in keyActions && !(shiftKey && key !== 'Backspace') && shouldHandle(key)
-    if (ctrlKey && key === 'c' && isRunning.value) {
+    if (ctrlKey && getLatinKey(event) === 'c' && isRunning.value) {
       event.preventDefault()
       interrupt()
     }

@@ -1,6 +1,8 @@
 /** The script and style of an exported HTML file. Without the script, and in print, it lists the complete slides. */
+import { getLatinKey } from '../../shared/shortcut-keys.ts'
 
 export const PLAYER_SCRIPT = `
+const getLatinKey = ${getLatinKey.toString()}
 const pages = [...document.querySelectorAll('.podium-page')]
 const sources = new Map([...document.querySelectorAll('[data-media]:is([src], [href])')].map(media => [media.dataset.media, media.src ?? media.href.baseVal]))
 for (const media of document.querySelectorAll('[data-media]:not([src], [href])')) media.setAttribute(media.href ? 'href' : 'src', sources.get(media.dataset.media))
@@ -62,7 +64,7 @@ addEventListener('keydown', event => {
   else if (['ArrowLeft', 'ArrowUp', 'PageUp', 'Backspace'].includes(key)) show(current - 1)
   else if (key === 'Home') show(0)
   else if (key === 'End') show(pages.length - 1)
-  else if (key === 'f') document.documentElement.requestFullscreen()
+  else if (getLatinKey(event) === 'f') document.documentElement.requestFullscreen()
   else return
   event.preventDefault()
   event.stopPropagation()

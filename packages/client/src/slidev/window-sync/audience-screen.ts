@@ -4,6 +4,7 @@ import type { ScreenState } from '../../shared/talk-position.ts'
 import { useNav } from '@slidev/client'
 import { watch } from 'vue'
 import { getMessages } from '../../locales/messages.ts'
+import { getShortcutKey } from '../../shared/shortcut-keys.ts'
 import { SLIDEV_SELECTORS } from '../../shared/slidev-internals.ts'
 import { readAfterReload, saveForReload } from './reload-storage.ts'
 import { canFollow, canLead } from './sync-settings.ts'
@@ -73,16 +74,10 @@ export function createAudienceScreen(message: (message: DeckMessage) => void, la
     },
     { passive: true },
   )
-  window.addEventListener('keydown', ({ key, target, repeat, ctrlKey, metaKey, altKey }) => {
-    if (
-      repeat ||
-      ctrlKey ||
-      metaKey ||
-      altKey ||
-      (target as Element).closest?.('input, textarea, select, [contenteditable]')
-    ) {
-      return
-    }
+  window.addEventListener('keydown', event => {
+    if (event.repeat || (event.target as Element).closest?.('input, textarea, select, [contenteditable]')) return
+
+    const key = getShortcutKey(event)
     if (key === 'b' || key === '.') toggleBlack()
     else if (key === 'z') updateState({ ...state, part: state.part ? undefined : pointer })
     else if (key === 'a') updateState({ ...state, again: (state.again ?? 0) + 1 })

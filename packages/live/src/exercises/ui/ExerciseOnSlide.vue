@@ -3,6 +3,7 @@ import type { Language } from '#client/translate'
 import type { PlaybackState, ShellState } from '../../ui/protocol.ts'
 import type { PageExercise } from './page-exercise.ts'
 import { computed, onMounted, onUnmounted, ref, useTemplateRef, watch } from 'vue'
+import { getShortcutKey } from '#client/keys'
 import { isServed } from '../../ui/host-connection.ts'
 import LiveCluster from '../../ui/LiveCluster.vue'
 import { recordCommand } from './exercise-progress.ts'
@@ -63,13 +64,12 @@ watch(hint, now => now !== props.shell?.hint && publishShell(localShell))
 
 /** T closes the exercise again, unless it is part of a command. */
 function onKey(event: KeyboardEvent) {
-  const { key, altKey, ctrlKey, metaKey, repeat, target } = event
-  const field = (target as Element).closest?.('input, textarea, select, [contenteditable]')
+  const field = (event.target as Element).closest?.('input, textarea, select, [contenteditable]')
   const isTyping = live.value?.isTyping() || (field && !field.closest('.command-line'))
-  if (key !== 't' || altKey || ctrlKey || metaKey || isTyping) return
+  if (getShortcutKey(event) !== 't' || isTyping) return
   event.preventDefault()
   event.stopPropagation()
-  if (!repeat) emit('back')
+  if (!event.repeat) emit('back')
 }
 
 const hintLabel = computed(() => {

@@ -1,0 +1,2 @@
+/** Reads keyboard shortcuts on any layout. */
+export { getLatinKey, getShortcutKey } from './src/shared/shortcut-keys.ts'

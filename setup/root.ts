@@ -10,6 +10,7 @@ import { loadSiteScript, syncSiteHeader } from '../packages/client/src/slide-vie
 import { provideSlidevClient } from '../packages/client/src/slide/client.ts'
 import { getDeckLanguage } from '../packages/client/src/slide/deck-language.ts'
 import { useMessages } from '../packages/client/src/slide/useMessages.ts'
+import { restartAnimatedImages } from '../packages/client/src/slidev/autoplay-media.ts'
 import { keepLastSlide } from '../packages/client/src/slidev/keep-last-slide.ts'
 import { prefetchSlides } from '../packages/client/src/slidev/prefetch-slides.ts'
 import { createPresenterNotifier } from '../packages/client/src/slidev/presenter-message.ts'
@@ -116,6 +117,7 @@ export default defineRootSetup(() => {
   if (__SLIDEV_FEATURE_PRESENTER__) syncWindows(screen)
   else setupReaderWindow(screen)
   syncVideos()
+  restartAnimatedImages()
   routeKeys()
   preventSliderSwipes()
   queueClicksWhileLoading()

@@ -2,7 +2,7 @@ import type { VideoState } from '../../shared/talk-position.ts'
 import { useNav } from '@slidev/client'
 import { watch } from 'vue'
 import { getSlideSelector } from '../../shared/slidev-internals.ts'
-import { autoplayVideos } from '../autoplay-videos.ts'
+import { autoplayVideos } from '../autoplay-media.ts'
 import { createTransport, isLocalhost } from './transport.ts'
 
 const findParentSlide = (video: Element) => video.closest<HTMLElement>('[data-slidev-no]')

@@ -11,6 +11,7 @@ import { readPdf } from '../../packages/cli/src/export/pdf/read-pdf.ts'
 import { serveFolder } from '../../packages/cli/src/site/serve-folder.ts'
 import { test } from './fixtures.ts'
 import { waitForSlide } from './geometry.ts'
+import { openPage } from './window-scenario.ts'
 
 const ARTICLE = `---
 title: Films
@@ -36,7 +37,15 @@ flowchart LR
 
 ## Afterwards
 
-${'A paragraph that makes the page long enough to scroll.\n\n'.repeat(30)}`
+${'A paragraph that makes the page long enough to scroll.\n\n'.repeat(30)}
+## Before the animation
+
+It comes next.
+
+## Animation
+
+![Red, then blue](once.gif)
+`
 
 let folder: string
 let browser: Browser
@@ -47,6 +56,7 @@ test.beforeAll(async ({ chromium }) => {
   await writeFile(join(folder, 'films.md'), ARTICLE)
   await copyFile(resolveProjectPath('tests/fixtures/red-rectangle.webm'), join(folder, 'film.webm'))
   await copyFile(resolveProjectPath('tests/fixtures/image-metadata/photo.jpg'), join(folder, 'poster.jpg'))
+  await copyFile(resolveProjectPath('tests/fixtures/red-then-blue.gif'), join(folder, 'once.gif'))
   await buildCommand.execute([join(folder, 'films.md'), '--notes'])
   await exportCommand.execute([join(folder, 'films.md'), '--format', 'html'])
 
@@ -124,6 +134,123 @@ it('plays only a muted video in the reading view, while it is on the screen', as
 
   await page.evaluate(() => scrollTo({ top: document.body.scrollHeight, behavior: 'instant' }))
   await expect.poll(() => listPlaying(page)).toEqual([])
+})
+
+/** Opens presenter mode and a slide, in two windows of one browser. */
+async function openWindows(slide: string): Promise<[presenter: Page, projector: Page]> {
+  const presenter = await createPage()
+  await presenter.goto(`${site.url}#/presenter/${slide}`)
+  await waitForSlide(presenter)
+
+  return [presenter, await openPage(presenter.context(), `${site.url}#/${slide}`)]
+}
+
+/** Tells the frame of the animation from a screenshot, since a canvas would always get the first one. */
+async function readFrame(page: Page): Promise<string> {
+  const screenshot = await page.locator('#slide-content img[alt="Red, then blue"]').screenshot()
+
+  return page.evaluate(
+    async bytes => {
+      const bitmap = await createImageBitmap(new Blob([Uint8Array.from(bytes)]))
+      const context = new OffscreenCanvas(1, 1).getContext('2d')!
+      context.drawImage(bitmap, -bitmap.width / 2, -bitmap.height / 2)
+      return context.getImageData(0, 0, 1, 1).data[0]! > 127 ? 'red' : 'blue'
+    },
+    [...screenshot],
+  )
+}
+
+it('starts a GIF with its slide in both windows, without downloading it again', async () => {
+  const windows = await openWindows('animation')
+  const [presenter] = windows
+  const readFrames = () => Promise.all(windows.map(readFrame))
+  await expect.poll(readFrames).toEqual(['blue', 'blue'])
+  await presenter.context().setOffline(true)
+
+  // It is repeated if the machine stalls for the whole first frame.
+  async function revisit(): Promise<string[]> {
+    await presenter.keyboard.press('ArrowUp')
+    for (const page of windows) await page.waitForURL(/before-the-animation/)
+    await presenter.keyboard.press('ArrowDown')
+    return readFrames()
+  }
+  await expect.poll(revisit).toEqual(['red', 'red'])
+  await expect.poll(readFrames).toEqual(['blue', 'blue'])
+})
+
+it('takes all windows to the slide in a new presenter URL', async () => {
+  const windows = await openWindows('the-drain')
+  windows.push(await openPage(windows[0].context(), `${site.url}#/presenter/animation`))
+
+  for (const page of windows) await expect.poll(() => page.url()).toMatch(/\/animation$/)
+})
+
+describe('letter shortcuts', () => {
+  async function openSlide(url = `${site.url}#/2`): Promise<Page> {
+    const page = await createPage()
+    await page.goto(url)
+    if (url.startsWith(site.url)) await waitForSlide(page)
+    return page
+  }
+
+  function readEffects(page: Page): Promise<string[]> {
+    return page.evaluate(() => {
+      const { classList } = document.documentElement
+      const effects = {
+        black: classList.contains('black-screen'),
+        dark: classList.contains('dark'),
+        fullscreen: document.fullscreenElement !== null,
+        goto: document.querySelector('#slidev-goto-input:enabled') !== null,
+      }
+      return Object.entries(effects).flatMap(([name, isOn]) => (isOn ? [name] : []))
+    })
+  }
+
+  /** Playwright's keyboard only has the US layout. */
+  async function pressKey(page: Page, key: string, code: string): Promise<void> {
+    const session = await page.context().newCDPSession(page)
+    await session.send('Input.dispatchKeyEvent', { type: 'keyDown', key, code, text: key })
+    await session.send('Input.dispatchKeyEvent', { type: 'keyUp', key, code })
+  }
+
+  it.each(['Control', 'Meta', 'Alt'])('leave letters with %s to the browser', async modifier => {
+    const page = await openSlide()
+    for (const letter of 'dfg') await page.keyboard.press(`${modifier}+${letter}`)
+    await page.keyboard.press('b')
+
+    await expect.poll(() => readEffects(page)).toEqual(['black'])
+  })
+
+  it('go by position on a Russian layout, except in a text field', async () => {
+    const page = await openSlide()
+    await pressKey(page, 'а', 'KeyF')
+    await pressKey(page, 'в', 'KeyD')
+    await pressKey(page, 'и', 'KeyB')
+    await expect.poll(() => readEffects(page)).toEqual(['black', 'dark', 'fullscreen'])
+
+    await pressKey(page, 'и', 'KeyB')
+    await pressKey(page, 'п', 'KeyG')
+    const field = page.locator('#slidev-goto-input:focus')
+    await field.waitFor()
+    await pressKey(page, 'в', 'KeyD')
+    expect(await field.inputValue()).toBe('в')
+    expect(await readEffects(page)).toEqual(['dark', 'fullscreen', 'goto'])
+  })
+
+  it('go by position in an HTML file', async () => {
+    const page = await openSlide(pathToFileURL(join(folder, 'films.html')).href)
+    await pressKey(page, 'а', 'KeyF')
+
+    await expect.poll(() => readEffects(page)).toEqual(['fullscreen'])
+  })
+
+  it('go by letter on a Dvorak layout', async () => {
+    const page = await openSlide()
+    await pressKey(page, 'e', 'KeyD')
+    await pressKey(page, 'b', 'KeyN')
+
+    await expect.poll(() => readEffects(page)).toEqual(['black'])
+  })
 })
 
 describe('printed notes', () => {

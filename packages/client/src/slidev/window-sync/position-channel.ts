@@ -56,8 +56,14 @@ export function createBrowserChannel(): PositionChannel {
   let current: PositionUpdate | undefined
   let onUpdate: (update: PositionUpdate) => void = () => {}
   channel.onmessage = ({ data }: MessageEvent<PositionUpdate | 'where?'>) => {
-    if (data !== 'where?') onUpdate((current = data))
-    else if (current?.isPresented) channel.postMessage({ ...current, step: undefined })
+    if (data === 'where?') {
+      if (current?.isPresented) channel.postMessage({ ...current, step: undefined })
+      return
+    }
+
+    // A reply reaches every window, and may be older than a step that this one has seen.
+    const isStaleReply = data.step === undefined && current?.step !== undefined
+    if (!isStaleReply) onUpdate((current = data))
   }
   return {
     async join({ slide, steps, isPresenter }) {

@@ -5,7 +5,7 @@ import type { PositionChannel } from './position-channel.ts'
 import { useNav } from '@slidev/client'
 import { watch } from 'vue'
 import { isSamePosition, mapPositionAfterEdit } from '../../shared/talk-position.ts'
-import { isPresenterRoute, toPosition, toRoute } from './position-routes.ts'
+import { isPresenterRoute, isPresenterSlideUrl, toPosition, toRoute } from './position-routes.ts'
 import { patchSharedState } from './shared-state.ts'
 import { canFollow, canLead } from './sync-settings.ts'
 import { markTabJoined, readTabSession, savePosition } from './tab-session.ts'
@@ -64,7 +64,7 @@ class SyncedWindow {
     if (hasFailed || !position) return
 
     const isUnchanged = this.talk && isSamePosition(this.talk, position) && to.name === from.name
-    if (!isUnchanged) this.lead(position, to, from)
+    if (!isUnchanged) this.lead(position, to, toPosition(from, this.slideNames))
   }
 
   handleUpdate(update: PositionUpdate): void {
@@ -95,8 +95,9 @@ class SyncedWindow {
 
   /** Returns true if the route may be shown, or else the route to redirect to. */
   private async join(requested: SlidePosition, to: Route): Promise<true | RouteLocationRaw> {
-    const { position: own, isReloaded, isAhead } = readTabSession(requested, this.slideNames)
+    const { position: own, isReloaded, isOpened, isAhead } = readTabSession(requested, this.slideNames)
     const isPresenter = isPresenterRoute(to)
+    const isFirstJoin = this.talk === undefined
 
     this.talk = await this.channel.join({ ...own, isPresenter, isReloaded, isAhead })
     this.isUserDriven = false
@@ -104,6 +105,11 @@ class SyncedWindow {
 
     if (this.talk.isNew) resetTimer()
     else if (isPresenter && isReloaded) restoreTimer()
+
+    if (isFirstJoin && isOpened && isPresenterSlideUrl(to) && this.hasSlide(requested)) {
+      this.lead(requested, to, this.talk)
+      return true
+    }
 
     // The server may be one save ahead. This window follows once it has that slide.
     const followsNow = canFollow(to) && this.hasSlide(this.talk)
@@ -113,7 +119,7 @@ class SyncedWindow {
   }
 
   /** Makes the user's navigation the talk's position. */
-  private lead(position: SlidePosition, to: Route, from: Route): void {
+  private lead(position: SlidePosition, to: Route, previous: SlidePosition | undefined): void {
     clearTimeout(this.followTimer)
 
     const hasMoved = this.talk !== undefined && !isSamePosition(this.talk, position)
@@ -122,7 +128,7 @@ class SyncedWindow {
     this.talk = update
 
     if (hasMoved && isPresenterRoute(to)) startTimer()
-    this.onUserStep({ hasChangedSlide: toPosition(from, this.slideNames)?.slide !== position.slide, isPresented })
+    this.onUserStep({ hasChangedSlide: previous?.slide !== position.slide, isPresented })
     if (canLead(to)) this.publish(update)
   }
 
@@ -169,9 +175,9 @@ class SyncedWindow {
 }
 
 /**
- * Keeps this window at the talk's position. A window that opens, reloads or lags follows, and only user input leads.
- * Replaces Slidev's sync, where every window broadcasts its position as soon as it opens. `onUserStep` is called when
- * the user navigates in this window.
+ * Keeps this window at the talk's position. A window that opens, reloads or lags follows. Only user input leads, which
+ * includes opening `/presenter/20`. Replaces Slidev's sync, where every window broadcasts its position as soon as it
+ * opens. `onUserStep` is called when the user navigates in this window.
  */
 export function syncPosition(channel: PositionChannel, onUserStep: (step: UserStep) => void): void {
   const { router } = useNav()

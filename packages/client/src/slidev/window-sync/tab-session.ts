@@ -13,6 +13,8 @@ interface TabSession {
   /** The position before the reload, or else the one in the URL. */
   position: SlidePosition
   isReloaded: boolean
+  /** Someone typed its URL or followed a link, rather than reloading or going back. */
+  isOpened: boolean
   /** Its last step didn't reach the other windows. */
   isAhead: boolean
 }
@@ -21,13 +23,14 @@ export function readTabSession(requested: SlidePosition, slideNames: string[]): 
   const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]
   // A page that was reloaded by a save before it ever joined counts as newly opened.
   const isReloaded = navigation?.type === 'reload' && sessionStorage.getItem(JOINED_KEY) !== null
+  const isOpened = !isReloaded && navigation?.type !== 'back_forward'
 
   const savedSlide = isReloaded ? sessionStorage.getItem(CURRENT_SLIDE_KEY) : null
   const slide = slideNames.find(name => name === savedSlide)
   const steps = Number(sessionStorage.getItem(CURRENT_STEPS_KEY) ?? requested.steps)
   const position = slide === undefined ? requested : { slide, steps }
 
-  return { position, isReloaded, isAhead: sessionStorage.getItem(UNSENT_STEP_KEY) !== null }
+  return { position, isReloaded, isOpened, isAhead: sessionStorage.getItem(UNSENT_STEP_KEY) !== null }
 }
 
 export function markTabJoined(): void {

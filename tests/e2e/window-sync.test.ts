@@ -165,6 +165,42 @@ describe('a presenter and an audience window in different browsers', () => {
     for (const page of [presenter, audience]) expect(await page.locator('.live-cluster').count()).toBe(0)
   })
 
+  it('opens the cluster paused in both windows, and has the same picture after a reload', async () => {
+    const windows = [presenter, audience]
+    await presenter.keyboard.press('t')
+    for (const page of windows) await page.getByText('Paused. Press ▶ to continue.').waitFor()
+
+    await scaleTo(1)
+    await presenter.getByRole('button', { name: 'Pause the simulation' }).click()
+    await audience.getByRole('button', { name: 'Resume the simulation' }).waitFor()
+    await reload(presenter)
+    await presenter.locator('.live-cluster[data-ready]').waitFor()
+
+    const readPicture = async (page: Page) =>
+      (await page.locator('.live-cluster [data-part]:not([data-away])').allTextContents()).sort()
+    const picture = await readPicture(audience)
+    await expect.poll(() => readPicture(presenter)).toEqual(picture)
+    await presenter.keyboard.press('Escape')
+  })
+
+  it('goes to the slide in a typed presenter URL, but not to the first one for /presenter/', async () => {
+    async function expectPosition(position: string): Promise<void> {
+      await waitForSlide(presenter)
+      for (const page of [presenter, audience]) await expect.poll(() => readPosition(page)).toBe(position)
+    }
+
+    await presenter.goto(talk.address('presenter/2'))
+    await expectPosition('2.0')
+    await presenter.goto(talk.address('presenter/'))
+    await expectPosition('2.0')
+    await presenter.goto(new URL('/presenter/a-node-is-lost?clicks=1', presenter.url()).href)
+    await expect.poll(() => audience.url()).toContain('/a-node-is-lost?clicks=1')
+
+    const position = await getPosition(audience)
+    await reload(presenter)
+    await expectPosition(position)
+  })
+
   it('sends the audience no speaker notes with these messages', async () => {
     expect(await presenter.locator('body').textContent()).toContain(NOTE)
     expect(received.some(message => message.includes('podium:interactive'))).toBe(true)

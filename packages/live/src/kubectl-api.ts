@@ -29,6 +29,7 @@ export function createKubectlApi(driver: ClusterDriver, name: string, interrupt?
       return response
     },
     async *watch(request, signal) {
+      driver.wake()
       const { cluster } = driver.run
       const connection = connect(cluster)
       const events: WatchEvent[] = []
@@ -49,6 +50,7 @@ export function createKubectlApi(driver: ClusterDriver, name: string, interrupt?
     },
     now: () => getApiServer(driver.run.cluster).epoch + driver.run.cluster.now,
     async sleep(ms) {
+      driver.wake()
       const { cluster } = driver.run
       const end = cluster.now + ms
       while (driver.run.cluster === cluster && cluster.now < end && !interrupt?.aborted) await delay(POLL_INTERVAL_MS)

@@ -5,9 +5,12 @@ import type { SceneFrame } from '#scenes/frames'
 import type { ClusterAction, HistoryPosition } from './action-history.ts'
 import type { ClusterRun } from './cluster-run.ts'
 import type { SwitchCommand } from './switches.ts'
+import type { RunPosition, ViewChange } from './view-change.ts'
 import type { ViewState } from './view-state.ts'
+import { isDeepEqual } from '#cluster/json'
 import { advanceRun, createRun, isWrite, performAction, seekRun, sendRunRequest, syncRun } from './cluster-run.ts'
 import { getSwitchOperations } from './switches.ts'
+import { describeViewChange, getRunPosition, replayViewChange } from './view-change.ts'
 import { createViewState, resetViewState, updateViewState } from './view-state.ts'
 
 /** Speed relative to the wall clock; 0 means paused. */
@@ -25,6 +28,8 @@ const TIME_SLICE_MS = 30
 export interface DriverState {
   run: ClusterRun
   viewState: ViewState
+  /** What the view highlights. */
+  lastChange?: ViewChange
   pace: Pace
   /** Another window runs the clock. This one mirrors it until the user acts here. */
   isLed: boolean
@@ -42,10 +47,14 @@ export interface ClusterDriver extends DriverState {
   /** Seeks to a simulated time in ms, and pauses there until the next action. */
   goTo: (time: number) => void
   setPace: (pace: Pace) => void
+  /** Lets the next action start a cluster that hasn't run yet. */
+  startOnAction: () => void
+  /** Starts a cluster that is paused until the next action, for a command that waits for it. */
+  wake: () => void
   /** Runs at full speed to the next visible change, for at most one simulated hour. */
   skipAhead: () => void
   /** Mirrors another window and hands it the lead. */
-  follow: (moment: HistoryPosition, pace: Pace) => void
+  follow: (moment: HistoryPosition, pace: Pace, lastChange?: ViewChange) => void
   /** Stops the driver. */
   end: () => void
 }
@@ -74,9 +83,25 @@ export function createDriver(
   let holdUntil = 0
   let lastNotifiedAt = cluster.now
   /** Restored on the next action, so that the user sees its effects. */
-  let paceBeforeSeek: Pace = 0
+  let paceAfterAction: Pace = 0
   /** Simulated time in ms up to which the cluster runs at full speed. */
   let skipTarget = 0
+  let viewedAt: RunPosition = getRunPosition(run)
+
+  /** Returns whether anything visible has changed. */
+  function updateView(): boolean {
+    const before = viewedAt
+    viewedAt = getRunPosition(run)
+
+    const hasChanged = updateViewState(run.cluster, viewState)
+    if (hasChanged) state.lastChange = describeViewChange(viewState, before, viewedAt)
+    return hasChanged
+  }
+  function resetView(): void {
+    viewedAt = getRunPosition(run)
+    resetViewState(run.cluster, viewState)
+    state.lastChange = describeViewChange(viewState, viewedAt, viewedAt)
+  }
   function notify(hasChanged: boolean): void {
     holdUntil = hasChanged ? performance.now() + HOLD_MS_BY_PACE[state.pace] : holdUntil
     lastNotifiedAt = run.cluster.now
@@ -87,19 +112,38 @@ export function createDriver(
     skipTarget = 0
   }
   function resume(): void {
-    state.pace ||= paceBeforeSeek
-    paceBeforeSeek = 0
+    state.pace ||= paceAfterAction
+    paceAfterAction = 0
   }
   function perform(action: Omit<ClusterAction, 'at'>): void {
     takeLead()
     resume()
     performAction(run, action)
-    notify(updateViewState(run.cluster, viewState))
+    notify(updateView())
   }
-  const jump = (seek: () => void) => {
-    seek()
-    resetViewState(run.cluster, viewState)
-    notify(true)
+  function setPace(pace: Pace): void {
+    takeLead()
+    if (pace !== state.pace) paceAfterAction = 0
+    state.pace = pace
+    notify(false)
+    // Hold the current picture briefly before it changes.
+    holdUntil = performance.now() + HOLD_MS_BY_PACE[pace]
+  }
+  function follow(moment: HistoryPosition, pace: Pace, change?: ViewChange): void {
+    Object.assign(state, { pace, isLed: true })
+    if (pace > 0) paceAfterAction = 0
+
+    const isNewChange = change !== undefined && !isDeepEqual(change, state.lastChange)
+    if (isNewChange) {
+      replayViewChange(run, viewState, moment.history, change)
+      state.lastChange = change
+      viewedAt = change.after
+    }
+
+    const isRewind = moment.now < run.cluster.now
+    syncRun(run, moment)
+    if (isRewind) resetView()
+    notify(isRewind || updateView() || isNewChange)
   }
   const timer = setInterval(() => {
     const now = performance.now()
@@ -111,7 +155,7 @@ export function createDriver(
     advanceRun(
       run,
       isSkipping ? skipTarget : run.cluster.now + elapsed,
-      () => (hasChanged = updateViewState(run.cluster, viewState)) || performance.now() > now + TIME_SLICE_MS,
+      () => (hasChanged = updateView()) || performance.now() > now + TIME_SLICE_MS,
     )
     if (hasChanged) skipTarget = 0
     if (hasChanged || run.cluster.now - lastNotifiedAt >= 1_000) notify(hasChanged)
@@ -122,7 +166,7 @@ export function createDriver(
       if (isWrite(apiRequest)) {
         takeLead()
         if (response && response.status < 300) resume()
-        notify(updateViewState(run.cluster, viewState))
+        notify(updateView())
       }
       return response
     },
@@ -134,21 +178,22 @@ export function createDriver(
     perform,
     advance(ms: number) {
       advanceRun(run, run.cluster.now + ms)
-      notify(updateViewState(run.cluster, viewState))
+      notify(updateView())
     },
     goTo(time: number) {
       takeLead()
-      paceBeforeSeek ||= state.pace
+      paceAfterAction ||= state.pace
       state.pace = 0
-      jump(() => seekRun(run, time))
+      seekRun(run, time)
+      resetView()
+      notify(true)
     },
-    setPace(pace: Pace) {
-      takeLead()
-      paceBeforeSeek = 0
-      state.pace = pace
-      notify(false)
-      // Hold the current picture briefly before it changes.
-      holdUntil = performance.now() + HOLD_MS_BY_PACE[pace]
+    setPace,
+    startOnAction() {
+      paceAfterAction = 1
+    },
+    wake() {
+      if (paceAfterAction > 0) setPace(paceAfterAction)
     },
     skipAhead() {
       takeLead()
@@ -156,13 +201,7 @@ export function createDriver(
       state.pace ||= 1
       skipTarget = run.cluster.now + 3_600_000
     },
-    follow(moment: HistoryPosition, pace: Pace) {
-      Object.assign(state, { pace, isLed: true })
-      const isNext = moment.now >= run.cluster.now
-      syncRun(run, moment)
-      if (isNext) notify(updateViewState(run.cluster, viewState))
-      else jump(() => {})
-    },
+    follow,
     end: () => clearInterval(timer),
   } satisfies Omit<ClusterDriver, keyof DriverState>)
 }

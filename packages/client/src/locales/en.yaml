@@ -1073,6 +1073,7 @@ interactive:
   cluster-view: Cluster view
   yours: The cluster is yours
   rest: This slide has no cluster. Showing the default one.
+  paused: Paused. Press ▶ to continue.
   load-failed: The cluster could not be loaded. Check your connection and reload the page.
   reload: Reload
   silent: '{name} silent for'
@@ -1189,6 +1190,8 @@ exercises:
   unmet: Not done
   control-plane-stopped: The whole control plane is running
   unstable: The result lasts (it is about to change)
+  waiting-for: Waiting for the cluster to reach “{goal}”. 10× speeds it up.
+  waiting-to-settle: Waiting for the cluster to settle…
   solved: 'Solved: {title}'
   again: Replay
   what: '{count, plural, one {# exercise} other {# exercises}} on a simulated cluster, where you can rewind any mistake.'

@@ -1068,6 +1068,7 @@ interactive:
   cluster-view: Vue du cluster
   yours: Le cluster est à vous
   rest: Cette diapositive n’a pas de cluster. Voici celui par défaut.
+  paused: En pause. Appuyez sur ▶ pour continuer.
   load-failed: Impossible de charger le cluster. Vérifiez votre connexion et rechargez la page.
   reload: Recharger
   silent: '{name} muet depuis'
@@ -1182,6 +1183,8 @@ exercises:
   unmet: Non atteint
   control-plane-stopped: Tout le plan de contrôle est en marche
   unstable: Le résultat est durable (il va bientôt changer)
+  waiting-for: Il reste à attendre que le cluster atteigne « {goal} ». 10× accélère le temps.
+  waiting-to-settle: Il reste à attendre que le cluster se stabilise…
   solved: 'Résolu : {title}'
   again: Revoir
   what: '{count, plural, one {# exercice} other {# exercices}} sur un cluster simulé, où vous pouvez revenir sur toute erreur.'

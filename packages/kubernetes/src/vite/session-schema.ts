@@ -45,6 +45,14 @@ const shell = z.toZod<ShellState>()(
 )
 
 const history = z.strictObject({ beginning: name, actions: z.array(action).readonly() })
+const runPosition = z.strictObject({ now: z.number(), done: count })
+const viewChange = z.strictObject({
+  before: runPosition,
+  after: runPosition,
+  cards: z.array(name),
+  actors: z.array(name),
+  podLetters: z.array(z.tuple([name, name])),
+})
 const session = z.toZod<Session>()(
   z.strictObject({
     id: name,
@@ -53,7 +61,11 @@ const session = z.toZod<Session>()(
     isRest: z.boolean(),
     leader: name,
     term: count,
-    shown: z.strictObject({ moment: z.strictObject({ history, now: z.number() }), pace: z.literal([0, 1, 10]) }),
+    shown: z.strictObject({
+      moment: z.strictObject({ history, now: z.number() }),
+      pace: z.literal([0, 1, 10]),
+      lastChange: viewChange.optional(),
+    }),
     shell: shell.optional(),
   }),
 )

@@ -84,7 +84,8 @@ function onWheel({ deltaY }: WheelEvent) {
 const isExpanded = computed(() => showsScrollback.value || (isOpen.value && isLong.value) || rows.value > 1)
 const hint = computed(() => {
   if (isRewound.value) return props.t('discards-history')
-  return command.value ? '' : props.t('placeholder')
+  if (!command.value) return props.t('placeholder')
+  return view.value?.pace === 0 ? props.t('paused') : ''
 })
 // After a rewind, the output belongs to a command that hasn't run yet.
 watch(

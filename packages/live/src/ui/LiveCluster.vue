@@ -53,8 +53,10 @@ let isStarted = false
 /** While the worker has yet to follow another window, its views are outdated and would take the lead back. */
 let pendingFollows = 0
 function publishView() {
-  if (view.value?.leads && isStarted && !isFollower && pendingFollows === 0)
-    emit('show', { moment: view.value.moment, pace: view.value.pace })
+  if (!view.value?.leads || !isStarted || isFollower || pendingFollows > 0) return
+
+  const { moment, pace, lastChange } = view.value
+  emit('show', { moment, pace, lastChange })
 }
 watch(view, publishView)
 watch(
@@ -76,7 +78,9 @@ const terminalHeight = ref(0)
 /** Shown in the terminal until the first command. */
 const greeting = computed(() => {
   if (!view.value) return hasFailed.value ? '' : t('starting')
-  return props.isRest ? t('rest') : ''
+
+  const isPaused = !props.ready && view.value.pace === 0
+  return [props.isRest && t('rest'), isPaused && t('paused')].filter(Boolean).join(' ')
 })
 
 const line = useTemplateRef('line')
@@ -92,8 +96,11 @@ onMounted(async () => {
   isStarted = true
   // A served cluster keeps running while the slide is remounted, unless the server has restarted.
   const isStillRunning = isServed && props.shown?.resumes && (view.value?.moment.now ?? 0) >= props.shown.moment.now
-  if (!isFollower && !isStillRunning && (!props.ready || props.shown))
-    await ask('start', { ...(props.shown && { shown: props.shown }) })
+  if (isFollower || isStillRunning) return
+
+  // A step may be a second before its next change, so its cluster opens paused.
+  if (props.shown) await ask('start', { shown: props.shown })
+  else if (!props.ready) await ask('pace', 0)
 })
 </script>
 

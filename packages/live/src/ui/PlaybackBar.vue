@@ -19,6 +19,7 @@ const backLabel = computed(() => props.t(props.view.moment.history.beginning.sta
     <button
       type="button"
       class="pace"
+      :class="{ paused: view.pace === 0 }"
       :aria-label="t(view.pace ? 'pause' : 'resume')"
       :title="t(view.pace ? 'pause' : 'resume')"
       @click="emit('pace', view.pace ? 0 : 1)"
@@ -98,6 +99,11 @@ button:focus-visible {
   place-items: center;
   min-width: 28px;
   height: 24px;
+}
+
+button.paused {
+  background: var(--ink);
+  color: var(--paper);
 }
 
 /* A toggle switch; the knob's position shows the state. */

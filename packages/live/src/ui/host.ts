@@ -73,6 +73,7 @@ export function createClusterHost(
     const {
       run: { cluster, history, done },
       viewState,
+      lastChange,
       pace,
       isLed,
     } = state
@@ -91,10 +92,11 @@ export function createClusterHost(
       changed: hasChanged ? changed : [],
       switches,
       moment,
+      lastChange,
       began,
       latest,
       ...(silence && { silence }),
-      ...(exercise && { exercise: exercise.getStatus(cluster, getPodShortNames(viewState)) }),
+      ...(exercise && { exercise: exercise.getStatus(state.run, getPodShortNames(viewState)) }),
       done,
       pace,
       leads: !isLed,
@@ -123,6 +125,7 @@ export function createClusterHost(
       driver = createDriver(start, name, frames[step], publishView)
       const files = frames[step]?.terminal
       if (files) performAction(driver.run, { does: { terminal: JSON.parse(files) } })
+      driver.startOnAction()
       publishView(driver, true)
     },
     async practise({ beginning, task, language, isTall, hidesCauses, joins }) {
@@ -170,7 +173,7 @@ export function createClusterHost(
       return await createLink(run, { cards: [...visibleIds], actors: [...actors] }, isBrief)
     },
     start({ shown }) {
-      if (shown) driver!.follow(shown.moment, shown.pace)
+      if (shown) driver!.follow(shown.moment, shown.pace, shown.lastChange)
       if (!shown || shown.resumes) driver!.setPace(shown?.pace ?? 1)
     },
     type: (line, send) => terminal.run(line, driver!, t, send),
@@ -214,11 +217,11 @@ export function createClusterHost(
     },
     pace: pace => driver!.setPace(pace),
     leap: () => driver!.skipAhead(),
-    follow({ moment, pace, wasFollowing }) {
+    follow({ moment, pace, lastChange, wasFollowing }) {
       // Following would undo an action that was just performed here.
       if (wasFollowing && !driver?.isLed) return
       hasSeeked = driver !== undefined && moment.now < driver.run.cluster.now
-      driver?.follow(moment, pace)
+      driver?.follow(moment, pace, lastChange)
     },
   }
 

@@ -9,6 +9,7 @@ import type { LinkError } from '../open-link.ts'
 import type { Pace } from '../playback-driver.ts'
 import type { ComponentSwitch, SwitchCommand } from '../switches.ts'
 import type { NodeSilence } from '../time-since-heartbeat.ts'
+import type { ViewChange } from '../view-change.ts'
 
 /** A scene step and its cluster, compressed by `packages/kubernetes/src/vite/live-scenes-plugin.ts`. */
 interface InitialStep {
@@ -28,6 +29,7 @@ export interface LiveView {
   changed: readonly string[]
   switches: readonly ComponentSwitch[]
   moment: HistoryPosition
+  lastChange?: ViewChange | undefined
   /** Start of the timeline in simulated ms. `latest` is its end. */
   began: number
   latest: number
@@ -56,6 +58,7 @@ export interface RenderOptions {
 export interface PlaybackState {
   moment: HistoryPosition
   pace: Pace
+  lastChange?: ViewChange | undefined
   /** This window ran the clock before it was remounted or reloaded, and runs it again. Never sent to other windows. */
   resumes?: true
 }
@@ -89,7 +92,7 @@ export interface ShellState {
 
 /** The requests that a page can send to the host, with their results. */
 export interface HostRequests {
-  /** Loads a cluster. It answers requests immediately, but stays paused until `start`. */
+  /** Loads a cluster. It answers requests immediately, but stays paused until `start` or the first action. */
   begin: (
     payload: { beginning: InitialStep } & RenderOptions & {
         /** Another window has already started it, so it keeps its state. */

@@ -7,7 +7,7 @@ import { faultTolerantHandlers } from '../fault-tolerant-handlers.ts'
 import { getSwitches } from '../switches.ts'
 import { isSolved, parseCondition } from './conditions.ts'
 
-type Goal = Pick<Exercise, 'solved' | 'stableSeconds'>
+export type Goal = Pick<Exercise, 'solved' | 'stableSeconds'>
 
 /** How long the conditions must hold, so that a transient state doesn't count. */
 const MIN_SOLVED_MS = 1_000

@@ -7,6 +7,8 @@ export interface Grade {
   /** Why the exercise isn't solved although every line holds. */
   obstacle?: 'control-plane-stopped' | 'unstable'
   isSolved: boolean
+  /** The learner has done enough, and the cluster needs time. */
+  isWaiting?: boolean
 }
 
 export interface ObjectSummary {

@@ -13,3 +13,13 @@ it.each([
   const props = { task, hidesConditions, t: getExerciseMessages('en') }
   expect(mount(ExerciseChecklist, { props }).text()).toBe(expected)
 })
+
+it.each([
+  ['en', [true, false], /Waiting for the cluster to reach “Ready”/],
+  ['fr', [true, false], /attendre que le cluster atteigne «\sReady\s»/],
+  ['en', [true, true], /Waiting for the cluster to settle/],
+] as const)('says what it is waiting for (%s, %j)', (language, checks, expected) => {
+  const task = parseExercise('goal: Fix it.\nsolved: [2 pods, 2 pods ready]\nchecklist: [Created, Ready]')
+  const props = { task, grade: { checks, isSolved: false, isWaiting: true }, t: getExerciseMessages(language) }
+  expect(mount(ExerciseChecklist, { props }).text()).toMatch(expected)
+})

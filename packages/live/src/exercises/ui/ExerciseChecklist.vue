@@ -23,6 +23,11 @@ const items = computed(() => {
   // Listed only once it is all that is missing, because it could give the answer away.
   return grade?.obstacle ? [...checks, { label: t(grade.obstacle), isMet: false }] : checks
 })
+
+const waitingText = computed(() => {
+  const unmet = items.value.find(({ isMet }) => !isMet)
+  return unmet ? props.t('waiting-for', { goal: unmet.label }) : props.t('waiting-to-settle')
+})
 </script>
 
 <template>
@@ -40,6 +45,9 @@ const items = computed(() => {
       </svg>
       <span><TextWithCode :text="label" /></span>
     </div>
+    <div v-if="grade?.isWaiting" role="listitem" class="waiting" aria-atomic="true">
+      <span><TextWithCode :text="waitingText" /></span>
+    </div>
   </div>
 </template>
 
@@ -55,6 +63,11 @@ const items = computed(() => {
   display: flex;
   gap: 7px;
   overflow-wrap: anywhere;
+}
+
+.waiting {
+  flex-basis: 100%;
+  font-weight: 600;
 }
 
 svg {

@@ -1,9 +1,9 @@
 /** Lets another window show the same view. A history alone doesn't say which changes were shown, or which was the last. */
-import type { Id, Writer } from '#scenes/frames'
+import type { Id } from '#scenes/frames'
 import type { ActionHistory } from './action-history.ts'
 import type { ClusterRun } from './cluster-run.ts'
 import type { ViewState } from './view-state.ts'
-import { writers } from '#scenes/frames'
+import { isWriter } from '#scenes/frames'
 import { syncRun } from './cluster-run.ts'
 import { resetViewState, updateViewState } from './view-state.ts'
 
@@ -21,8 +21,6 @@ export interface ViewChange {
   actors: string[]
   podLetters: [name: string, letter: string][]
 }
-
-const isWriter = (id: string): id is Writer => Object.hasOwn(writers, id)
 
 export function getRunPosition({ cluster, done }: ClusterRun): RunPosition {
   return { now: cluster.now, done }

@@ -46,9 +46,10 @@ function createWindow() {
       host.answer({ call: 0, name, payload } as HostRequest, () => {}),
     getView: () => views.at(-1)!,
     getContent: () => host.driver()!.viewState.content,
+    readPicture: () => views.at(-1)!.drawing.parts,
     getState(): PlaybackState {
-      const { moment, pace, lastChange } = views.at(-1)!
-      return structuredClone({ moment, pace, lastChange })
+      const { moment, pace, lastChange, placement } = views.at(-1)!
+      return structuredClone({ moment, pace, lastChange, placement })
     },
   }
 }
@@ -107,8 +108,10 @@ describe('a scene’s cluster', () => {
 
       await follower.ask('follow', shown)
       const reloaded = await openStep({ ...shown, pace: 0, resumes: true })
-      expect(follower.getContent()).toEqual(leader.getContent())
-      expect(reloaded.getContent()).toEqual(leader.getContent())
+      for (const window of [follower, reloaded]) {
+        expect(window.getContent()).toEqual(leader.getContent())
+        expect(window.readPicture()).toEqual(leader.readPicture())
+      }
     }
 
     for (const command of ['kubectl scale deploy web --replicas=4', 'kubectl delete pod A --wait=false']) {

@@ -53,6 +53,9 @@ const viewChange = z.strictObject({
   actors: z.array(name),
   podLetters: z.array(z.tuple([name, name])),
 })
+const box = z.object({ x: z.number(), y: z.number(), w: z.number(), h: z.number() })
+const badge = z.strictObject({ place: box, lines: z.array(name).readonly() })
+const placement = z.strictObject({ badges: z.array(z.tuple([name, badge])), cards: z.array(z.tuple([name, box])) })
 const session = z.toZod<Session>()(
   z.strictObject({
     id: name,
@@ -65,6 +68,7 @@ const session = z.toZod<Session>()(
       moment: z.strictObject({ history, now: z.number() }),
       pace: z.literal([0, 1, 10]),
       lastChange: viewChange.optional(),
+      placement: placement.optional(),
     }),
     shell: shell.optional(),
   }),

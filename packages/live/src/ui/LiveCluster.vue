@@ -55,8 +55,8 @@ let pendingFollows = 0
 function publishView() {
   if (!view.value?.leads || !isStarted || isFollower || pendingFollows > 0) return
 
-  const { moment, pace, lastChange } = view.value
-  emit('show', { moment, pace, lastChange })
+  const { moment, pace, lastChange, placement } = view.value
+  emit('show', { moment, pace, lastChange, placement })
 }
 watch(view, publishView)
 watch(

@@ -1,18 +1,34 @@
 import type { Translate } from '#client/translate'
 import type { SceneLayout } from '#scenes/cluster-parts'
 import type { FrameContent, SceneFrame } from '#scenes/frames'
-import type { LocalizedFrame, RenderedPart, StepDrawing } from '#scenes/shapes'
+import type { Box, LocalizedFrame, RenderedPart, StepDrawing } from '#scenes/shapes'
 import type { ComponentSwitch } from '../switches.ts'
 import { drawCluster, gatherCards, gatherNodes, layOutWithStacking, MAX_NODES } from '#scenes/cluster-parts'
 import { describeMessages, localize } from '#scenes/draw'
+import { isWriter } from '#scenes/frames'
 import { createCross, createRect, red, renderPiece } from '#scenes/shapes'
 import { VIEW_SIZE } from '#scenes/size'
 import { extendLayout, getInitialLayout } from './incremental-layout.ts'
 import { layOutPortrait, renderPortraitApiServer, toPortraitFrame } from './portrait-layout.ts'
 
+/** Where earlier changes have left the badges and cards. It decides which of them a crowded view draws. */
+export interface Placement {
+  badges: [id: string, badge: { place: Box; lines: readonly string[] }][]
+  cards: [id: string, box: Box][]
+}
+
 export interface RenderedCluster {
   drawing: StepDrawing
   size: { width: number; height: number }
+  /** The placement that the drawing started from. A portrait layout has none. */
+  placement?: Placement | undefined
+}
+
+interface LaidOutFrame {
+  frame: LocalizedFrame
+  layout: SceneLayout
+  height: number
+  placement?: Placement
 }
 
 /** Draws the current state of the cluster. */
@@ -22,6 +38,8 @@ export type ClusterRenderer = (
   index: number,
   /** After a seek, elements don't need to keep their positions. */
   hasSeeked?: boolean,
+  /** Another window's placement, so that both draw the same. */
+  sharedPlacement?: Placement,
 ) => RenderedCluster
 
 /** The overlay that marks the API server as stopped. */
@@ -51,16 +69,21 @@ export function createClusterRenderer(
 ): ClusterRenderer {
   let sceneLayout: SceneLayout | undefined
   let lastLayout: SceneLayout | undefined
-  const layOut = (localized: LocalizedFrame): { frame: LocalizedFrame; layout: SceneLayout; height: number } => {
+
+  function layOut(localized: LocalizedFrame, sharedPlacement?: Placement): LaidOutFrame {
     if (isTall) {
       const frame = toPortraitFrame(localized, keepsServices)
       return { frame, ...layOutPortrait(frame, translate) }
     }
     sceneLayout ??= getInitialLayout(sceneFrames, gatherCards([localized])[0]!, translate)
+    const placement = sharedPlacement ?? {
+      badges: [...(lastLayout ?? sceneLayout).badges],
+      cards: [...(lastLayout?.cards ?? [])],
+    }
     const before = {
       ...sceneLayout,
-      badges: lastLayout?.badges ?? sceneLayout.badges,
-      cards: new Map([...(lastLayout?.cards ?? []), ...sceneLayout.cards]),
+      badges: new Map(placement.badges.flatMap(([id, badge]) => (isWriter(id) ? [[id, badge] as const] : []))),
+      cards: new Map([...placement.cards, ...sceneLayout.cards]),
     }
     const known = new Set([...before.cards.keys(), ...before.nodes.keys()])
     const laid = layOutWithStacking(
@@ -68,11 +91,13 @@ export function createClusterRenderer(
       ([frame]) => extendLayout(before, frame!, translate, keepsServices),
       known,
     )
-    return { ...laid, height: VIEW_SIZE.height }
+    return { ...laid, height: VIEW_SIZE.height, placement }
   }
-  return (content, switches, index, hasSeeked) => {
+
+  return (content, switches, index, hasSeeked, sharedPlacement) => {
     lastLayout = hasSeeked ? undefined : lastLayout
-    const { frame, layout, height } = layOut(localize({ index, time: 0, caption: '' as never, ...content }, translate))
+    const localized = localize({ index, time: 0, caption: '' as never, ...content }, translate)
+    const { frame, layout, height, placement } = layOut(localized, sharedPlacement)
     lastLayout = layout
     const { parts, lines } = drawCluster(frame, { ...layout, labelsKubelets: true }, translate)
     const isApiServerDown = switches.some(({ id, state }) => id === 'api-server' && state === 'off')
@@ -89,6 +114,7 @@ export function createClusterRenderer(
         lines,
       },
       size: { width: layout.apiServer.w, height },
+      placement,
     }
   }
 }

@@ -6,8 +6,8 @@ import type { Language, Messages } from '#client/translate'
 import type { Clock, SceneFrame } from '#scenes/frames'
 import type { StartedExercise } from '../exercises/start-exercise.ts'
 import type { ClusterDriver, DriverState } from '../playback-driver.ts'
-import type { ClusterRenderer, RenderedCluster } from './cluster-renderer.ts'
-import type { HostMessage, HostRequest, HostRequests, LiveView } from './protocol.ts'
+import type { ClusterRenderer, Placement, RenderedCluster } from './cluster-renderer.ts'
+import type { HostMessage, HostRequest, HostRequests, LiveView, PlaybackState } from './protocol.ts'
 import { createTranslator } from '#client/translate'
 import { deserializeSimulation } from '#cluster/checkpoint'
 import { performAction } from '../cluster-run.ts'
@@ -51,6 +51,7 @@ export function createClusterHost(
   let index = 0
   let last: RenderedCluster | undefined
   let hasSeeked = false
+  let sharedPlacement: Placement | undefined
   let exercise: StartedExercise | undefined
   let setLayout: (isTall: boolean) => void
   const terminal = createHostTerminal((request, command) =>
@@ -82,8 +83,9 @@ export function createClusterHost(
     const before = lastActionAt
     lastActionAt = history.actions.at(-1)?.at ?? began
     latest = Math.max(lastActionAt === before ? latest : lastActionAt, cluster.now)
-    if (hasChanged || !last) last = render(content, switches, (index += 1), hasSeeked)
+    if (hasChanged || !last) last = render(content, switches, (index += 1), hasSeeked, sharedPlacement)
     hasSeeked = false
+    sharedPlacement = undefined
     const changed = (content.cards ?? []).filter(({ by }) => by).map(({ id }) => id)
     const moment = { history, now: cluster.now }
     const silence = getNodeSilence(clock, began, moment, done)
@@ -101,6 +103,11 @@ export function createClusterHost(
       pace,
       leads: !isLed,
     })
+  }
+
+  function followWindow({ moment, pace, lastChange, placement }: PlaybackState): void {
+    sharedPlacement = placement
+    driver?.follow(moment, pace, lastChange)
   }
 
   const requests: {
@@ -173,7 +180,7 @@ export function createClusterHost(
       return await createLink(run, { cards: [...visibleIds], actors: [...actors] }, isBrief)
     },
     start({ shown }) {
-      if (shown) driver!.follow(shown.moment, shown.pace, shown.lastChange)
+      if (shown) followWindow(shown)
       if (!shown || shown.resumes) driver!.setPace(shown?.pace ?? 1)
     },
     type: (line, send) => terminal.run(line, driver!, t, send),
@@ -217,11 +224,11 @@ export function createClusterHost(
     },
     pace: pace => driver!.setPace(pace),
     leap: () => driver!.skipAhead(),
-    follow({ moment, pace, lastChange, wasFollowing }) {
+    follow({ wasFollowing, ...shown }) {
       // Following would undo an action that was just performed here.
       if (wasFollowing && !driver?.isLed) return
-      hasSeeked = driver !== undefined && moment.now < driver.run.cluster.now
-      driver?.follow(moment, pace, lastChange)
+      hasSeeked = driver !== undefined && shown.moment.now < driver.run.cluster.now
+      followWindow(shown)
     },
   }
 

@@ -10,6 +10,7 @@ import type { Pace } from '../playback-driver.ts'
 import type { ComponentSwitch, SwitchCommand } from '../switches.ts'
 import type { NodeSilence } from '../time-since-heartbeat.ts'
 import type { ViewChange } from '../view-change.ts'
+import type { Placement } from './cluster-renderer.ts'
 
 /** A scene step and its cluster, compressed by `packages/kubernetes/src/vite/live-scenes-plugin.ts`. */
 interface InitialStep {
@@ -30,6 +31,7 @@ export interface LiveView {
   switches: readonly ComponentSwitch[]
   moment: HistoryPosition
   lastChange?: ViewChange | undefined
+  placement?: Placement | undefined
   /** Start of the timeline in simulated ms. `latest` is its end. */
   began: number
   latest: number
@@ -59,6 +61,7 @@ export interface PlaybackState {
   moment: HistoryPosition
   pace: Pace
   lastChange?: ViewChange | undefined
+  placement?: Placement | undefined
   /** This window ran the clock before it was remounted or reloaded, and runs it again. Never sent to other windows. */
   resumes?: true
 }

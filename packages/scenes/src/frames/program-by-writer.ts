@@ -27,3 +27,5 @@ export const writers = {
 } as const satisfies Record<string, ActorId>
 
 export type Writer = keyof typeof writers
+
+export const isWriter = (id: string): id is Writer => Object.hasOwn(writers, id)

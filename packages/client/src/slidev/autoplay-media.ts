@@ -68,5 +68,10 @@ function restartImage(image: Element): void {
 
 /** Starts each animated image when it appears. Images with one URL share a timeline, so it has played in any preview. */
 export function restartAnimatedImages(): void {
-  watchVisibleMedia({ selector: 'img, image', loadEvent: 'load', onShow: restartImage })
+  watchVisibleMedia({
+    selector: 'img, image',
+    loadEvent: 'load',
+    // The slide is still hidden, but not in the frame that paints it.
+    onShow: image => requestAnimationFrame(() => restartImage(image)),
+  })
 }

@@ -1,13 +1,13 @@
 import type { RouteLocationNormalized as Route, RouteLocationRaw } from 'vue-router'
 import type { SlidePosition } from '../../shared/talk-position.ts'
 
-export function isPresenterRoute({ name }: Pick<Route, 'name'>): boolean {
+export function isPresenterRoute({ name }: Route): boolean {
   return name === 'presenter'
 }
 
 /** Whether the URL asked presenter mode for one slide. `/presenter/` doesn't, although it redirects to the first. */
 export function isPresenterSlideUrl(route: Route): boolean {
-  return isPresenterRoute(route.redirectedFrom ?? route)
+  return (route.redirectedFrom ?? route).name === 'presenter'
 }
 
 /** Returns a route's position, or undefined for print routes and pages without a slide. */

@@ -187,3 +187,22 @@ it('takes a bold label for a heading if its colon is plain', async () => {
   const body = ['Homework', 'Exams', 'Grades'].map(label => paragraph(run(label, BOLD) + run(`: ${TOPIC}`))).join('')
   expect((await importWord({ body })).text).toContain(`# Exams\n\n${TOPIC}`)
 })
+
+it.each([
+  ['Wingdings', 'FC FB FE FD A8 6F', '✓✗☑☒☐☐'],
+  ['Wingdings 2', '50 4F 52 51 53 54 D2', '✓✗☑☒☒☒✗'],
+  ['Webdings', '72', '✗'],
+])('turns the ticks and boxes of %s into characters that common fonts have', async (font, codes, expected) => {
+  const symbols = codes.split(' ').map(code => `<w:r><w:sym w:font="${font}" w:char="F0${code}"/></w:r>`)
+  const { text } = await importWord({ body: paragraph(run('Marks: ') + symbols.join('')) })
+
+  expect(text).toContain(`Marks: ${expected}`)
+})
+
+it('keeps the images of a table in their cells', async () => {
+  const image = cell(paragraph('<w:r><w:drawing><a:blip r:embed="r1"/></w:drawing></w:r>'))
+  const body = line('Tools', 'Heading1') + table(row('Tool', 'Digs'), row('Spade') + image, row('Fork') + image)
+  const { text } = await importWord({ body: line('Garden', 'Title') + body })
+
+  expect(compileSlides(text).join()).toMatch(/\| Spade \| <img [^|]+\|\n\| Fork \| <img /)
+})

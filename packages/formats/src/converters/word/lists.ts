@@ -20,8 +20,8 @@ const MAX_CODE_INDENT = 80
 
 /** Bullets that say something about their item. */
 const CHECKBOXES: [RegExp, boolean][] = [
-  [/^[☐□❑❒◻⬜🞎🞏]$/u, false],
-  [/^[☑☒🗹🗷]$/u, true],
+  [/^[☐□❑❒◻⬜]$/u, false],
+  [/^[☑☒]$/u, true],
 ]
 
 /** Positive if `a` is nested more deeply. Styles such as "List Bullet 2" nest by indentation alone. */

@@ -358,3 +358,46 @@ it('adds no height to a table that a hidden slide may hold', async () => {
 
   expect(text).not.toMatch(/1000 rows|Value D/)
 })
+
+it.each([
+  ['cursor codes', '\x1B[?25l1%\r\x1B[2K\x1B[32m100%\x1B[0m\n\x1B[?25hDone', '100%\nDone'],
+  ['a link', 'See \x1B]8;id=1;https://example.org\x1B\\soil.py\x1B]8;;\x1B\\', 'See soil.py'],
+  ['a window title', '\x1B]0;shell\x07Done\x1B(B\x1B[m', 'Done'],
+  ['a code after a carriage return', 'Done\r\x1B[?25h', 'Done'],
+  ['an erased line', 'Start\n50%\r\x1B[K', 'Start'],
+  ['a spinner', 'Building -\b \b|\b \bdone', 'Building done'],
+])('turns output with %s into plain text', async (_, output, plain) => {
+  const { text } = await importCells(code('run()', [print(output)]))
+  expect(text).toContain(`output\n${plain}\n\`\`\``)
+})
+
+function createFrame(head: string[][], index: string[]) {
+  const toHeaders = (texts: string[]) => texts.map(text => `<th>${text}</th>`).join('')
+  const rows = head.map(row => `<tr>${toHeaders(row)}</tr>`).join('')
+  const body = `<tr>${toHeaders(index)}<td>4</td><td>7</td></tr>`
+  return display({ 'text/html': `<table><thead>${rows}</thead><tbody>${body}</tbody></table>` })
+}
+
+it.each([
+  ['crop,bean,kale;bed,,', 'North', '| bed | bean | kale |'],
+  [',crop,bean,kale;site,bed,,', 'Hill,North', '| site | bed | bean | kale |'],
+  [',kg,kg;crop,bean,kale;bed,,', 'North', '| bed | kg bean | kg kale |'],
+  [',kg,kg;,min,max', 'North', '| | kg min | kg max |'],
+])('heads the index of the frame %s with its own name', async (head, index, header) => {
+  const rows = head.split(';').map(row => row.split(','))
+  const { text } = await importCells(code('pivot', [createFrame(rows, index.split(','))]))
+
+  expect(text).toContain(header)
+})
+
+it('keeps the text of outputs that a hidden slide may hold', async () => {
+  const head = [
+    ['crop', 'bean', 'kale'],
+    ['bed', '', ''],
+  ]
+  const outputs = [print('\x1B[?25hDone'), createFrame(head, ['North'])]
+  const { text } = await importCells(markdown('<!-- slide: this, hide -->\n\nSee:'), code('pivot', outputs))
+
+  expect(text).toContain('\x1B[?25hDone')
+  expect(text).toContain('| crop bed |')
+})

@@ -23,7 +23,7 @@ export interface FrameContext {
   warnings: WarningSink
   /** Of the cell. Long code leaves less room for a table. */
   codeLines: number
-  /** No row count or wrapped header: a taller table could move off a slide that `slide: this, hide` hides. */
+  /** Outputs keep the text that they first had: one of another size could move off a slide that `slide: this, hide` hides. */
   keepsReleasedSize: boolean
 }
 
@@ -68,10 +68,20 @@ function readGrid(rows: Element[]): Cell[][] {
   return grid.map(row => Array.from({ length: width }, (_, x) => row[x] ?? { text: '', isHeader: false }))
 }
 
-/** pandas gives each level of the columns, and the names of the index, a header row. A slide has one. */
-function joinHeaderRows(rows: Cell[][]): Cell[] {
+/** Counts the columns of the index, if the last header row has their names and nothing else. */
+function countNamedIndexColumns(head: Cell[][], [firstRow = []]: Cell[][]): number {
+  const count = firstRow.findIndex(({ isHeader }) => !isHeader)
+  const lastName = head.at(-1)?.findLastIndex(({ text }) => text !== '') ?? -1
+  return lastName >= 0 && lastName < count ? count : 0
+}
+
+/**
+ * pandas gives each level of the columns, and the names of the index, a header row. A slide has one. Above the index's
+ * names are those of the levels, which don't describe these columns.
+ */
+function joinHeaderRows(rows: Cell[][], indexColumns: number): Cell[] {
   return (rows[0] ?? []).map((_, x) => ({
-    text: rows.flatMap(row => row[x]?.text || []).join(' '),
+    text: (x < indexColumns ? rows.slice(-1) : rows).flatMap(row => row[x]?.text || []).join(' '),
     isHeader: true,
   }))
 }
@@ -127,9 +137,10 @@ export function convertDataFrames(html: string, context: FrameContext): string |
 function convertTable(element: Element, rowCount: string | undefined, context: FrameContext): string | undefined {
   const { warnings, codeLines, keepsReleasedSize } = context
   const grid = readGrid(findElements(element, ['tr']))
-  const headerCount = findElements(element, ['thead']).flatMap(head => findElements(head, ['tr'])).length
+  const headerCount = findElements(element, ['thead']).flatMap(thead => findElements(thead, ['tr'])).length
   const body = grid.slice(headerCount || Number(grid[0]?.every(({ isHeader }) => isHeader) ?? 0))
-  const header = joinHeaderRows(grid.slice(0, grid.length - body.length))
+  const head = grid.slice(0, grid.length - body.length)
+  const header = joinHeaderRows(head, keepsReleasedSize ? 0 : countNamedIndexColumns(head, body))
   const width = grid[0]?.length ?? 0
   if (width === 0) return undefined
 

@@ -7,6 +7,7 @@ import { RE_EMBEDDED_IMAGE } from '#compiler/source'
 import { serializeImported } from '../serialize-markdown.ts'
 import { convertDataFrames } from './data-frames.ts'
 import { multilineSchema } from './schema.ts'
+import { renderTerminalText } from './terminal-text.ts'
 
 export interface ConvertedOutput {
   kind: 'text' | 'image' | 'markdown'
@@ -44,14 +45,6 @@ export function storeImage(bundle: MimeBundle, images: ImageFiles): string | und
     return images.add(isSource ? strToU8(content) : strToU8(atob(content), true), extension)
   }
   return undefined
-}
-
-/** A progress bar redraws its line after a carriage return. */
-function keepFinalLines(text: string): string {
-  return text
-    .split('\n')
-    .map(line => line.split('\r').findLast(Boolean) ?? '')
-    .join('\n')
 }
 
 const countRows = (line: string) => Math.max(Math.ceil(line.length / ROW_LENGTH), 1)
@@ -117,8 +110,10 @@ export function convertOutputs(outputs: NotebookOutput[], context: OutputContext
     if (output.kind === 'text' && last?.kind === 'text') last.content += output.content
     else merged.push(output)
   }
+  const keepsCodes = context.keepsReleasedSize
+  const render = (content: string) => renderTerminalText(content, { keepsCodes }).trimEnd()
   return merged
-    .filter(({ content }) => content.trim() !== '')
+    .filter(({ kind, content }) => (kind === 'text' && !keepsCodes ? render(content) : content).trim() !== '')
     .map(({ kind, content }) => ({
       kind,
       content:
@@ -128,7 +123,7 @@ export function convertOutputs(outputs: NotebookOutput[], context: OutputContext
                 type: 'code',
                 lang: 'text',
                 meta: 'output',
-                value: shortenLog(keepFinalLines(content).trimEnd(), context.warnings),
+                value: shortenLog(render(content), context.warnings),
               },
             ])
           : content,

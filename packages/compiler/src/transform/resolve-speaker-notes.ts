@@ -6,10 +6,11 @@ import { convertHtml } from './html/convert-html.ts'
 import { replaceImagesWithAlt } from './images/alt-text.ts'
 import { removeDarkVariants } from './images/dark-variants.ts'
 import { resolveImages } from './images/resolve-images.ts'
+import { keepCueLines } from './keep-cue-lines.ts'
 import { restoreFormulas } from './restore-formulas.ts'
 
 /** Resolving an image publishes its file, so images in notes are not resolved. */
-const NOTE_TRANSFORMS: readonly ArticleTransform[] = [convertHtml, keepOnlyAltText]
+const NOTE_TRANSFORMS: readonly ArticleTransform[] = [keepCueLines, convertHtml, keepOnlyAltText]
 /** Readers see answers too. */
 const ANSWER_TRANSFORMS: readonly ArticleTransform[] = [convertHtml, removeDarkVariants, resolveImages]
 

@@ -32,3 +32,9 @@ it('keeps the nesting of lists, and the URL of a link that has another text', ()
     '    • See example.org',
   ])
 })
+
+it('keeps hard line breaks', () => {
+  expect(convertNotesToText('<p>Hold up the can<br>Count to ten<br>\nMove on</p>')).toBe(
+    'Hold up the can\nCount to ten\nMove on',
+  )
+})

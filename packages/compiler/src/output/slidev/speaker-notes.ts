@@ -9,6 +9,7 @@ import { formatTiming } from '../../layout/slides/running-times.ts'
 import { formatLabel } from '../../model/generated-labels.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { isAuthorNote, isScript } from '../../model/scripts.ts'
+import { hasNode } from '../../model/tree.ts'
 import { PASSAGE_RULE } from '../../text/click-markers.ts'
 import { escapeText } from './escape.ts'
 import { mergeByClick, splitBlocksAtClicks } from './merge-clicks.ts'
@@ -49,7 +50,9 @@ export function serializeNotes(slide: Slide, language: string, timing?: SlideTim
   if (countMarkedClicks(noteBlocks) > 0) return assembleNotes(segments, [time, ...spoken, RULE], remarks)
 
   const note = serializeBlocks(noteBlocks, 'notes')
-  const noteCue = escapeLine(getNoteCue(noteBlocks, language))
+  // Separate lines are cues already.
+  const hasLines = hasNode(noteBlocks, ({ type }) => type === 'break')
+  const noteCue = hasLines ? note : escapeLine(getNoteCue(noteBlocks, language))
   const others = mergeByClick(
     listSpokenParts({ ...slide, notes: slide.notes.filter(block => !isAuthorNote(block)) }, language),
   )

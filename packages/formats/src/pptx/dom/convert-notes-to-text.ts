@@ -33,8 +33,16 @@ export function convertNotesToText(html: string): string {
   }
   body.querySelectorAll('p, pre, hr').forEach(block => block.after('\n'))
   for (const table of body.querySelectorAll('table')) table.replaceWith(formatTable(table))
+  body.querySelectorAll('br').forEach(replaceLineBreak)
 
   return body.textContent.replaceAll(/\n{3,}/g, '\n\n').trim()
+}
+
+/** A browser ignores the white space after a `<br>`. */
+function replaceLineBreak(lineBreak: Element): void {
+  const next = lineBreak.nextSibling
+  if (next instanceof Text) next.data = next.data.trimStart()
+  lineBreak.replaceWith(`\n${INDENT.repeat(countLists(lineBreak))}`)
 }
 
 /** Returns one line per row. */

@@ -11,11 +11,9 @@ import { getItemGap, measureListItem } from '../../text/measure/heights.ts'
 import { ITEM_LENGTH_CAPS, shortenItem, shortenNestedItem } from '../selection/shorten-list-item.ts'
 import { fitLead, fitText, reportShortened, setSlideSize, SPARE_HEIGHT } from './fit-text.ts'
 import { getAvailableHeight } from './fit-title.ts'
-import { sliceParts, toSliceableItem, toSliceableList } from './list-slices.ts'
+import { createPartSlicer, toSliceableItem, toSliceableList } from './list-slices.ts'
 import { splitEvenly } from './split-evenly.ts'
 
-/** More items than this never fit on a slide, so they aren't measured. */
-const MAX_PIECES = 20
 /** Minimum number of items for a two-column list. */
 const MIN_FOR_COLUMNS = 6
 /** Sizes to try when there is spare space. */
@@ -29,8 +27,7 @@ export function fitList(slide: Slide, context: FitContext): Slide[] {
   const lead = fitLead(slide, availableHeight, context, list)
   const { shown, getNotes } = fitItems(list, availableHeight - lead.height, context, slide)
   const items = shown.slice(0, shown.count).children
-  const measureItems = (width: number, size: SizeName, some = items) =>
-    some.map(item => measureListItem(item, width, body, size))
+  const measureItems = createItemMeasurer()
   const sumHeights = (parts: number[], size: SizeName = 'normal') =>
     sum(parts) + Math.max(0, parts.length - 1) * getItemGap(size)
   const notes = sortByOrder([...slide.notes, ...lead.moved, ...getNotes(0, shown.count)])
@@ -46,21 +43,19 @@ export function fitList(slide: Slide, context: FitContext): Slide[] {
   if (only) return fitText({ ...slide, layout: 'statement', body: [only], notes }, context)
   // Choices below an illustration have their own size.
   for (const size of LARGER_SIZES.slice(slide.slots.length > 0 ? 1 : 0)) {
-    if (above + sumHeights(measureItems(columns.full, size), size) + SPARE_HEIGHT <= availableHeight)
+    if (above + sumHeights(measureItems(items, size), size) + SPARE_HEIGHT <= availableHeight)
       return [setSlideSize(createSlide(items), size)]
   }
-  if (above + sumHeights(measureItems(columns.full, 'normal')) <= availableHeight) return [createSlide(items)]
+  if (above + sumHeights(measureItems(items, 'normal')) <= availableHeight) return [createSlide(items)]
   if (fitsInColumns(items, availableHeight - above))
     return [{ ...createSlide(items), props: { ...slide.props, columns: 2 } }]
-  if (above + sumHeights(measureItems(columns.full, 'small'), 'small') <= availableHeight)
+  if (above + sumHeights(measureItems(items, 'small'), 'small') <= availableHeight)
     return [setSlideSize(createSlide(items), 'small')]
 
   const measurePart = (from: number, to: number, size: SizeName) =>
-    (from === 0 ? above : 0) + sumHeights(measureItems(columns.full, size, shown.slice(from, to).children), size)
-  const parts = splitEvenly(
-    shown.count,
-    (from, to) => to - from <= MAX_PIECES && measurePart(from, to, 'normal') <= availableHeight,
-  )
+    (from === 0 ? above : 0) + sumHeights(measureItems(shown.slice(from, to).children, size), size)
+  const measureRange = (from: number, to: number) => measurePart(from, to, 'normal')
+  const parts = splitEvenly(shown.count, (from, to) => measureRange(from, to) <= availableHeight, measureRange)
   return parts.map(([from, to], i): Slide => {
     const partNotes = getNotes(from, to)
     const part = shown.slice(from, to)
@@ -76,6 +71,19 @@ export function fitList(slide: Slide, context: FitContext): Slide[] {
       LARGER_SIZES.find(size => measurePart(from, to, size) + SPARE_HEIGHT <= availableHeight) ?? 'normal',
     )
   })
+}
+
+/** Returns a function that measures items at full width. The split tries each in many ranges, so it has a cache. */
+function createItemMeasurer(): (items: ListItem[], size: SizeName) => number[] {
+  const cache = new WeakMap<ListItem, Partial<Record<SizeName, number>>>()
+
+  function measureItem(item: ListItem, size: SizeName): number {
+    const heights = cache.get(item) ?? {}
+    cache.set(item, heights)
+    return (heights[size] ??= measureListItem(item, columns.full, body, size))
+  }
+
+  return (items, size) => items.map(item => measureItem(item, size))
 }
 
 /** Returns the paragraph of a single-item list, which needs no bullet. */
@@ -113,10 +121,11 @@ function fitItems(
     count: shown.count,
     slice: (from, to) => (shown.slice(from, to).data?.excerpt ? whole?.slice(from, to) : undefined),
   }))
+  const sliceNotes = createPartSlicer(notes)
   return {
     shown: toSliceableList(list, shown),
     getNotes: (from, to) =>
-      sliceParts(notes, from, to).flatMap(({ index, value }) => {
+      sliceNotes(from, to).flatMap(({ index, value }) => {
         const start = list.ordered ? (list.start ?? 1) + index : undefined
         return value ? [{ ...list, start, children: [value], data: { order: list.data?.order } }] : []
       }),

@@ -2,6 +2,8 @@ import type { Blockquote, Paragraph, RootContent } from 'mdast'
 import type { Slide } from '../../model/slide.ts'
 import type { FitContext } from './context.ts'
 import { isParagraph, sortByOrder } from '../../model/slide.ts'
+import { body as bodyType, columns } from '../../text/measure/geometry.ts'
+import { measureBlocks } from '../../text/measure/heights.ts'
 import { flattenInline, sliceInline, splitSentences } from '../../text/prose/split-sentences.ts'
 import { parseContent } from '../layouts/content.ts'
 import { arrangeQuote, parseQuote } from '../layouts/quote.ts'
@@ -43,8 +45,9 @@ export function fitQuote(slide: Slide, context: FitContext): Slide[] {
     }
     return createBody(paragraphs.flatMap(slice), from === 0)
   }
-  const ranges =
-    sentences.length > MAX_SENTENCES ? [] : splitEvenly(sentences.length, (from, to) => fits(createPart(from, to)))
+  const fitsPart = (from: number, to: number) => fits(createPart(from, to))
+  const measurePart = (from: number, to: number) => measureBlocks(createPart(from, to), columns.full, bodyType, 'huge')
+  const ranges = sentences.length > MAX_SENTENCES ? [] : splitEvenly(sentences.length, fitsPart, measurePart)
   const parts = ranges.map(([from, to]) => createPart(from, to))
   if (parts.length > 0 && parts.length <= MAX_PARTS && parts.every(fits))
     return parts.map((body, i) => ({ ...slide, body, notes: i === 0 ? notes : [] }))

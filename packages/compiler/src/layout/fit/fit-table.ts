@@ -11,6 +11,7 @@ import { distributeColumnWidths, measureColumns, measureRowHeights } from '../..
 import { truncateCells } from '../selection/shorten-text.ts'
 import { fitLead, setSlideSize } from './fit-text.ts'
 import { getAvailableHeight } from './fit-title.ts'
+import { createPartMeasurer } from './measure-table-parts.ts'
 import { splitEvenly } from './split-evenly.ts'
 
 /** The most columns of each part, when a table is too wide for one slide. */
@@ -33,7 +34,7 @@ export function fitTable(slide: Slide, context: FitContext): Slide[] {
       return [setSlideSize({ ...base, body: [...lead.shown, table] }, size)]
   }
   const columnGroups = splitColumns(table)
-  const rows = columnGroups.map(part => fitRows(part, availableHeight - lead.height))
+  const rows = columnGroups.map((part, i) => fitRows(part, availableHeight, i === 0 ? lead.height : 0))
   const cut = rows.some(({ shortened }) => shortened)
   if (cut)
     context.report.warn(
@@ -102,30 +103,30 @@ function pickColumns(table: Table, picked: number[], repeatsFirst: boolean): Tab
   return { ...table, align: picked.map(column => table.align?.[column] ?? null), children }
 }
 
-/** Splits a table by row. Truncates cells that would make a row too tall. */
-function fitRows(table: Table, availableHeight: number): { tables: Table[]; shortened: boolean } {
+/** Splits a table by row. Truncates cells that would make a row too tall. Only the first part is below the lead. */
+function fitRows(table: Table, availableHeight: number, leadHeight: number): { tables: Table[]; shortened: boolean } {
   let shown = table
   let shortened = false
   const headerRows = countHeaderRows(table)
-  const measureHeaderAndRows = () => {
-    const heights = measureRows(shown, 'small')
-    return [sum(heights.slice(0, headerRows)), ...heights.slice(headerRows)]
-  }
   for (const cap of CELL_CAPS) {
-    const [head = 0, ...rows] = measureHeaderAndRows()
+    const heights = measureRows(shown, 'small')
+    const head = sum(heights.slice(0, headerRows))
     if (
       isWideEnough(shown, 'small') &&
-      head <= availableHeight * 0.6 &&
-      rows.every(row => head + row <= availableHeight)
+      head <= (availableHeight - leadHeight) * 0.6 &&
+      heights.slice(headerRows).every((row, i) => (i === 0 ? leadHeight : 0) + head + row <= availableHeight)
     )
       break
     shown = truncateCells(shown, cap)
     shortened = true
   }
-  const [head = 0, ...heights] = measureHeaderAndRows()
+
   const [header, rows] = [shown.children.slice(0, headerRows), shown.children.slice(headerRows)]
   if (rows.length === 0) return { tables: [shown], shortened }
-  const parts = splitEvenly(rows.length, (from, to) => head + sum(heights.slice(from, to)) <= availableHeight)
+
+  const measureRange = createPartMeasurer(shown)
+  const measurePart = (from: number, to: number) => (from === 0 ? leadHeight : 0) + measureRange(from, to)
+  const parts = splitEvenly(rows.length, (from, to) => measurePart(from, to) <= availableHeight, measurePart)
   const tables = parts.map(([from, to], i): Table => {
     const repeated = i === 0 ? header : header.map(row => withData(row, { excerpt: true }))
     return { ...shown, children: [...repeated, ...rows.slice(from, to)] }

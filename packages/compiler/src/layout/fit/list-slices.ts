@@ -5,6 +5,7 @@
 import type { List, ListItem } from 'mdast'
 import type { FlowBlock } from '../../model/slide.ts'
 import { withData } from '../../model/nodes.ts'
+import { findPartitionPoint } from '../../text/partition-point.ts'
 
 /** Content that can be cut into `count` pieces. Range ends are exclusive. */
 export interface Sliceable<T> {
@@ -17,17 +18,22 @@ export function repeatBlock<T extends FlowBlock>(block: T): T {
   return withData(block, { excerpt: true })
 }
 
-/** Returns the slices of those parts that a range of their pieces touches, with each part's index. */
-export function sliceParts<T>(parts: Sliceable<T>[], from: number, to: number): { index: number; value: T }[] {
-  const slices = []
-  let start = 0
-  for (const [index, { count, slice }] of parts.entries()) {
-    if (start >= to) break
-    if (count > 0 && start + count > from)
-      slices.push({ index, value: slice(Math.max(from - start, 0), Math.min(to - start, count)) })
-    start += count
+/** Returns a function that slices those parts that a range of their pieces touches, and gives each part's index. */
+export function createPartSlicer<T>(parts: Sliceable<T>[]): Sliceable<{ index: number; value: T }[]>['slice'] {
+  let total = 0
+  const placed = parts
+    .map((part, index) => ({ ...part, index, start: (total += part.count) - part.count }))
+    .filter(({ count }) => count > 0)
+
+  return (from, to) => {
+    const first = findPartitionPoint(placed, ({ start, count }) => start + count <= from)
+    const end = findPartitionPoint(placed, ({ start }) => start < to)
+
+    return placed.slice(first, end).map(({ index, start, count, slice }) => ({
+      index,
+      value: slice(Math.max(from - start, 0), Math.min(to - start, count)),
+    }))
   }
-  return slices
 }
 
 function countPieces(parts: Sliceable<unknown>[]): number {
@@ -36,10 +42,11 @@ function countPieces(parts: Sliceable<unknown>[]): number {
 
 /** Joins a list's items. A slice of a numbered list keeps its numbers. */
 export function toSliceableList(list: List, items: Sliceable<ListItem>[]): Sliceable<List> {
+  const sliceItems = createPartSlicer(items)
   return {
     count: countPieces(items),
     slice(from, to) {
-      const slices = sliceParts(items, from, to)
+      const slices = sliceItems(from, to)
       const start = list.ordered ? (list.start ?? 1) + (slices[0]?.index ?? 0) : undefined
       return { ...list, start, children: slices.map(({ value }) => value) }
     },
@@ -63,10 +70,11 @@ export function toSliceableItem(item: ListItem, fits: (item: ListItem) => boolea
       block.children.map(child => toSliceableItem(child, fitsBelowParents)),
     )
   })
+  const sliceParts = createPartSlicer(parts)
   return {
     count: countPieces(parts),
     slice(from, to) {
-      const shown = new Map(sliceParts(parts, from, to).map(({ index, value }) => [index, value]))
+      const shown = new Map(sliceParts(from, to).map(({ index, value }) => [index, value]))
       const context = new Set([...shown.keys()].flatMap(getContext))
       const isRepeated = (at: number) => countPieces(parts.slice(0, at)) < from
       const children = blocks.flatMap(

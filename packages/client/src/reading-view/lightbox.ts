@@ -18,9 +18,12 @@ function openLightbox(image: Element | null | undefined, words: Record<string, s
   dialog.showModal()
 }
 
-/** On a phone, tapping a reduced image, or a picture without a portrait variant, opens it at full size. */
+/**
+ * On a phone, tapping a reduced image, or a picture without a portrait variant, opens it at full size. A table's images
+ * are reduced on any screen.
+ */
 export function findEnlargeableImage(target: EventTarget | null): Element | undefined {
-  if (!narrowScreen.matches || !(target instanceof Element)) return undefined
+  if (!(target instanceof Element) || !(narrowScreen.matches || target.matches('.cell-image'))) return undefined
 
   const image = target.closest('img, svg')?.closest(LANDSCAPE_ONLY)?.querySelector('svg') ?? target.closest('img')
   if (!image || image.closest('a')) return undefined

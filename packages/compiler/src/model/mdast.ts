@@ -240,6 +240,10 @@ declare module 'mdast' {
   interface ImageData {
     width?: number
     height?: number
+    /** The height in px that follows from the author's `width` or `height`. */
+    pageHeight?: number
+    /** Set if it stays in a table's cell: its size there, in em. */
+    cellSize?: { width: number; height: number }
     hasLightInk?: boolean
     /** Set on a detail of an image: the URL of the whole one. */
     wholeUrl?: string

@@ -1,4 +1,5 @@
 import type { Table, TableCell, TableRow } from 'mdast'
+import { rewriteTree } from './tree.ts'
 
 /** A cell with the attributes of its `<th>` or `<td>`. */
 export interface SpanningCell {
@@ -20,6 +21,24 @@ export function isSpanningRow({ children }: TableRow): boolean {
 
 export function hasMergedCells({ children }: Table): boolean {
   return children.some(row => row.children.some(({ data }) => data?.mergeId !== undefined))
+}
+
+/** Gives the copies of a merged cell its images too, because a slide can start with any of them. */
+export function fillMergedCells(table: Table): Table {
+  const cells = table.children.flatMap(row => row.children).filter(({ data }) => data?.mergeId !== undefined)
+  if (cells.length === 0) return table
+
+  const originals = new Map(cells.toReversed().map(cell => [cell.data?.mergeId, cell]))
+
+  function fill(cell: TableCell): TableCell {
+    const original = originals.get(cell.data?.mergeId) ?? cell
+    if (original === cell) return cell
+
+    // Without alt text, each row still has the article's words.
+    return rewriteTree(original, { enter: node => (node.type === 'image' ? { ...node, alt: '' } : undefined) })
+  }
+
+  return { ...table, children: table.children.map(row => ({ ...row, children: row.children.map(fill) })) }
 }
 
 /** The header is the first row, and the rows into which its cells extend. */

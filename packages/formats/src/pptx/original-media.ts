@@ -19,13 +19,13 @@ type Loader = (url: string) => Promise<Uint8Array>
 
 /** Returns the image that a region shows, or undefined if the region has to be rasterized. */
 export async function loadOriginalImage(
-  { original, alt, click }: ImageRegion,
+  { original, alt, role, click }: ImageRegion,
   load: Loader,
 ): Promise<ImageShape | undefined> {
   if (!original) return undefined
   const { url, ...placement } = original
   const image = await load(url).then(toImageFile, () => undefined)
-  return image && { type: 'image', alt, image, click, ...placement }
+  return image && { type: 'image', alt, image, role: role === 'inline' ? role : undefined, click, ...placement }
 }
 
 export async function loadVideo({ video }: ImageRegion, load: Loader): Promise<ImageShape['video']> {

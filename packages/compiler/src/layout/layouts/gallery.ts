@@ -1,11 +1,11 @@
 import type { Image, Nodes, Paragraph, PhrasingContent, Table, TableCell, TableRow } from 'mdast'
 import type { ImageBlock } from '../../model/blocks.ts'
 import type { Slide } from '../../model/slide.ts'
-import { isMediaFile } from '../../model/media.ts'
 import { createText, toPlainText } from '../../model/nodes.ts'
 import { hasNode } from '../../model/tree.ts'
 import { columns } from '../../text/measure/geometry.ts'
 import { countLines, toTextRuns, weights } from '../../text/measure/text-metrics.ts'
+import { canShrink, isIcon } from './cell-images.ts'
 
 /** One of several images that are shown side by side. */
 export interface GalleryItem {
@@ -20,13 +20,9 @@ const CAPTION_SIZE = 20
 const MAX_CAPTION_LINES = 4
 const RE_PLACEHOLDER_ALT = /\.(?:png|jpe?g|gif|svg|webp|avif)$|^(?:image|img|picture|screenshot|alt(?: text)?|bg\b.*)$/i
 
-/** Whether images can share a slide. Diagrams and videos need its full width. */
+/** Whether images can share a slide. */
 export function canShareSlide(images: Image[]): boolean {
-  return (
-    images.length >= 2 &&
-    images.length <= MAX_IMAGES &&
-    images.every(({ url, data }) => !data?.drawing && !isMediaFile(url))
-  )
+  return images.length >= 2 && images.length <= MAX_IMAGES && images.every(canShrink)
 }
 
 function fitsBelowImage(caption: PhrasingContent[], count: number): boolean {
@@ -51,7 +47,8 @@ function getImages({ children }: TableCell): Image[] {
 }
 
 function isImageRow({ children }: TableRow): boolean {
-  return children.every(cell => getImages(cell).length === 1) && canShareSlide(children.flatMap(getImages))
+  const images = children.flatMap(getImages)
+  return children.every(cell => getImages(cell).length === 1) && canShareSlide(images) && !images.some(isIcon)
 }
 
 /** Joins the text of a column's cells, one line each. */

@@ -1,8 +1,10 @@
 import type { Blockquote, Paragraph, RootContent, Table } from 'mdast'
 import { isCaption, isCredit, isImageBlock, isNotesOnly, isProse, RE_PLAIN_CREDIT } from '../../model/blocks.ts'
+import { fillMergedCells } from '../../model/merged-cells.ts'
 import { createText, toPlainText, withData } from '../../model/nodes.ts'
-import { findNodes } from '../../model/tree.ts'
-import { replaceImagesWithAlt } from '../../transform/images/alt-text.ts'
+import { findNodes, rewriteTree } from '../../model/tree.ts'
+import { getAltText, replaceImagesWithAlt } from '../../transform/images/alt-text.ts'
+import { canShrink, sizeCellImages } from '../layouts/cell-images.ts'
 import { containsImage, splitIntoGalleries } from '../layouts/gallery.ts'
 import { skipBlock } from '../selection/skip-boilerplate.ts'
 import { createImageBlock, splitImages } from './split-images.ts'
@@ -68,10 +70,15 @@ function splitQuote(quote: Blockquote): RootContent[] {
   return toPlainText(quote) === '' ? [] : [quote]
 }
 
-/** Moves a table's images below it. */
+/** Keeps a table's images in their cells, and moves its drawings and videos below it. */
 function splitTable(table: Table): RootContent[] {
-  if (toPlainText(table) === '') return []
-  return [replaceImagesWithAlt(table), ...findNodes(table, 'image').map(image => createImageBlock(image, table))]
+  const moved = findNodes(table, 'image').filter(image => !canShrink(image))
+  const shown = rewriteTree(sizeCellImages(table), {
+    enter: node => (node.type === 'image' && !canShrink(node) ? createText(getAltText(node)) : undefined),
+  })
+
+  const isEmpty = toPlainText(shown) === '' && !containsImage(shown)
+  return [...(isEmpty ? [] : [fillMergedCells(shown)]), ...moved.map(image => createImageBlock(image, table))]
 }
 
 /** A pause belongs before the first of the blocks that `original` became. */

@@ -1,7 +1,8 @@
-import type { List, Paragraph, RootContent, Table } from 'mdast'
+import type { List, Paragraph, RootContent, Table, TableCell } from 'mdast'
 import type { Slide } from '../../model/slide.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { createParagraph, isParagraph, sortByOrder } from '../../model/slide.ts'
+import { findNodes } from '../../model/tree.ts'
 import { listSentences } from '../../text/prose/list-sentences.ts'
 import { flattenInline, sliceInline } from '../../text/prose/split-sentences.ts'
 import { truncateInline } from '../../text/prose/truncate-inline.ts'
@@ -96,10 +97,17 @@ function excerptList(list: List, cap: number, language: string): List {
   return { ...list, children, data: { ...list.data, excerpt: true } }
 }
 
+/** A cut loses the images at its edges, which have no text to shorten. */
+function truncateCell(cell: TableCell, cap: number): TableCell {
+  const children = truncateInline(cell.children, cap)
+  const kept = new Set(findNodes(children, 'image'))
+  return { ...cell, children: [...findNodes(cell, 'image').filter(image => !kept.has(image)), ...children] }
+}
+
 export function truncateCells(table: Table, cap: number): Table {
   const rows = table.children.map(row => ({
     ...row,
-    children: row.children.map(cell => ({ ...cell, children: truncateInline(cell.children, cap) })),
+    children: row.children.map(cell => truncateCell(cell, cap)),
   }))
   return { ...table, children: rows }
 }

@@ -8,6 +8,8 @@ import type { CalloutMarker } from '../../text/code/callout-markers.ts'
 import { toHtml } from 'hast-util-to-html'
 import katex from 'katex'
 import { defaultHandlers, toHast } from 'mdast-util-to-hast'
+import { sizeCellImages } from '../../layout/layouts/cell-images.ts'
+import { splitIntoGalleries } from '../../layout/layouts/gallery.ts'
 import { toDownloadNode } from '../../layout/links/download-links.ts'
 import { toExternalUrl } from '../../layout/links/resolve-links.ts'
 import { removeCues } from '../../layout/slides/captions.ts'
@@ -20,6 +22,7 @@ import { getSignedText, hasDiffMarks } from '../../text/code/line-marks.ts'
 import { resolveBlockLanguage } from '../../text/code/resolve-language.ts'
 import { toInlineTex } from '../../text/math/render-formula.ts'
 import { describeDrawing } from '../describe-drawing.ts'
+import { getImageStyles } from '../image-styles.ts'
 
 /** What a code block shows beside its text. */
 export interface CodeDecorations {
@@ -78,6 +81,15 @@ function renderMergedTable(state: State, table: Table): ElementContent {
   return createElement('table', {}, [createElement('thead', {}, headRows), createElement('tbody', {}, bodyRows)])
 }
 
+function renderTable(state: State, node: Table): ElementContent {
+  // A table that only puts images side by side shows them at their own size.
+  const table = splitIntoGalleries(node) ? node : sizeCellImages(node)
+  const element = hasMergedCells(table) ? renderMergedTable(state, table) : defaultHandlers.table(state, table)
+
+  // A wide table scrolls by touch or keyboard.
+  return createElement('div', { className: ['wide-table'], tabIndex: 0 }, [element])
+}
+
 function renderDrawingStates(states: string[], alt: string): ElementContent[] {
   return states.map((svg, index) => {
     const ariaLabel = states.length > 1 ? `${alt} (${index + 1}/${states.length})` : alt
@@ -103,8 +115,8 @@ function renderImage(node: Image, { drawing }: HtmlRenderOptions): ElementConten
     height: node.data?.height && Math.round(node.data.height),
   }
   if (isMediaFile(node.url)) return renderMedia(node, size)
-  const className = node.data?.hasLightInk ? ['light-ink'] : undefined
-  return createElement('img', { src: node.url, alt: node.alt ?? '', loading: 'lazy', ...size, className }, [])
+  const styles = getImageStyles(node)
+  return createElement('img', { src: node.url, alt: node.alt ?? '', loading: 'lazy', ...size, ...styles }, [])
 }
 
 /** Returns the markers of code that is followed by their list. */
@@ -148,11 +160,7 @@ export function renderHtml(blocks: readonly RootContent[], options: HtmlRenderOp
       if (node.data?.isCaptions) list.properties.className = ['captions']
       return hasOwnMarkers(node) ? { ...list, properties: { style: 'list-style: none' } } : list
     },
-    // A wide table scrolls by touch or keyboard.
-    table: (state: State, node: Table) =>
-      createElement('div', { className: ['wide-table'], tabIndex: 0 }, [
-        hasMergedCells(node) ? renderMergedTable(state, node) : defaultHandlers.table(state, node),
-      ]),
+    table: renderTable,
     footnoteReference: (_: State, { label, identifier }: { label?: string | null; identifier: string }) =>
       createElement('sup', {}, [{ type: 'text', value: label ?? identifier }]),
   }

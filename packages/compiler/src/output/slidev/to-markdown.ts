@@ -34,6 +34,7 @@ import { toInlineTex } from '../../text/math/render-formula.ts'
 import { columns } from '../../text/measure/geometry.ts'
 import { getMaxImageWidth } from '../../text/measure/image-width.ts'
 import { describeDrawing } from '../describe-drawing.ts'
+import { getImageStyles } from '../image-styles.ts'
 import { escapeText } from './escape.ts'
 
 const optionsByTarget = { slide: createOptions('slide'), notes: createOptions('notes') }
@@ -70,7 +71,9 @@ function createOptions(target: TextTarget) {
       ...(target === 'slide' && { list: serializeList }),
       heading: serializeHeading,
       link: serializeLink,
-      image: serializeImage,
+      // A table that is cut on its slide is whole in the notes, which show no images.
+      image: (node: Image) =>
+        target === 'notes' && node.data?.cellSize ? escapeText(node.alt ?? '', target, false) : serializeImage(node),
       inlineMath: serializeInlineMath,
       math: ({ value }: Math) => `$$ ${escapeTex(value)} $$`,
       code: createCodeHandler(target),
@@ -240,22 +243,24 @@ function serializeImage(node: Image): string {
       ? ` width="${Math.round(node.data.width)}" height="${Math.round(node.data.height)}"`
       : ''
   if (isMediaFile(node.url)) return serializeMedia(node, size)
-  const ink = node.data?.hasLightInk ? ' class="light-ink"' : ''
-  return `<img src="${escapeAttribute(node.url)}" alt="${escapeSyntax(node.alt ?? '')}"${size}${ink}${serializeMaxWidth(node)}>`
+
+  const { className, style = getMaxWidthStyle(node) } = getImageStyles(node)
+  const styles = (className ? ` class="${className}"` : '') + (style ? ` style="${style}"` : '')
+  return `<img src="${escapeAttribute(node.url)}" alt="${escapeSyntax(node.alt ?? '')}"${size}${styles}>`
 }
 
 /** Tells the layouts how far to enlarge an image: a vector image fills its room, and a small bitmap stays sharp. */
-function serializeMaxWidth(image: Image): string {
+function getMaxWidthStyle(image: Image): string {
   if (!image.data?.width) return ''
 
   const width = getMaxImageWidth(image)
-  if (width === Infinity) return ' style="--picture-width: 100%"'
-  return width < columns.full ? ` style="--picture-width: ${width}px"` : ''
+  if (width === Infinity) return '--picture-width: 100%'
+  return width < columns.full ? `--picture-width: ${width}px` : ''
 }
 
-/** Escapes only quotes, braces and HTML syntax, so that file names stay intact. */
+/** Escapes only quotes, braces, a table's bars and HTML syntax, so that file names stay intact. */
 function escapeAttribute(value: string): string {
-  return value.replace(/[&<>"'`{}]/g, char => `&#${char.codePointAt(0)};`)
+  return value.replace(/[&<>"'`{}|]/g, char => `&#${char.codePointAt(0)};`)
 }
 
 /** Code whose mere text would enable a Slidev feature. */

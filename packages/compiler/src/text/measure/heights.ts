@@ -1,9 +1,9 @@
-import type { Code, List, ListItem, Nodes, PhrasingContent, RootContent, Table } from 'mdast'
+import type { Code, List, ListItem, Nodes, PhrasingContent, RootContent, Table, TableCell } from 'mdast'
 import type { InlineMath } from '../../model/mdast.ts'
 import type { TypeScale } from './geometry.ts'
 import type { TextRun } from './text-metrics.ts'
 import { isSpanningRow } from '../../model/merged-cells.ts'
-import { isParent } from '../../model/tree.ts'
+import { findNodes, isParent } from '../../model/tree.ts'
 import { findCodeLabel } from '../code/code-label.ts'
 import { countGutterColumns } from '../code/line-marks.ts'
 import { getHangingIndent } from '../code/line-start.ts'
@@ -253,14 +253,23 @@ export function measureRowHeights(table: Table, widths: number[], size: SizeName
         Math.max((spanWidth ?? widths[column] ?? 0) - 2 * padding.cell.x, font),
       ),
     )
+    const heights = row.children.map((cell, column) => measureCellLines(cell, lines[column]!))
     const readings = row.children.map((cell, column) => measureReadings(cell.children, lines[column]!))
     return (
-      Math.max(1, ...lines) * (i === 0 ? getHeaderSize(font) : font) * tableType.lineHeight +
+      Math.max(tableType.lineHeight, ...heights) * (i === 0 ? getHeaderSize(font) : font) +
       Math.max(0, ...readings) * font +
       2 * paddingY +
       1
     )
   })
+}
+
+/** Height of a cell's lines, in em. Each may hold one of its tallest images. */
+function measureCellLines(cell: TableCell, lines: number): number {
+  const { lineHeight } = tableType
+  const heights = findNodes(cell, 'image').map(({ data }) => data?.cellSize?.height ?? 0)
+  const tallest = heights.sort((a, b) => b - a).slice(0, lines)
+  return tallest.reduce((total, height) => total + Math.max(0, height - lineHeight), lines * lineHeight)
 }
 
 const CODE_LABEL_HEIGHT = 30

@@ -105,6 +105,10 @@ function convertNodeToRuns(node: Nodes, size: number, weight: number): TextRun[]
       ]
     case 'inlineMath':
       return [{ text: '', face: getFontVariant('sans', weight, size), size, pad: node.data.width * size }]
+    case 'image': {
+      const pad = (node.data?.cellSize?.width ?? 0) * size
+      return pad > 0 ? [{ text: '', face: getFontVariant('sans', weight, size), size, pad, startsWord: true }] : []
+    }
     case 'break':
       return [{ text: '', face: getFontVariant('sans', weight, size), size, pad: 0, breaks: true }]
     case 'footnoteReference':

@@ -28,7 +28,7 @@ function isMerged(cell: TableCell): boolean {
   return columns * rows > 1
 }
 
-/** Each image of a table gets a slide, so a copy of a cell must not repeat it. */
+/** An image is resolved and reported once, so a copy of a cell must not repeat it. */
 function removeImages(cell: TableCell): TableCell {
   return rewriteTree(cell, { enter: node => (node.type === 'image' ? [] : undefined) })
 }

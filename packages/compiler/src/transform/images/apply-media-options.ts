@@ -14,14 +14,25 @@ interface MediaContext {
 
 /** A media fragment that selects a part. `#t=0.1` only makes Safari show the first frame. */
 const RE_TIME_RANGE = /#t=(?!0?\.\d+$|0$)/
+const PIXELS_PER_UNIT = new Map(Object.entries({ px: 1, pt: 4 / 3, em: 16, rem: 16, mm: 3.78, cm: 37.8, in: 96 }))
 
 function takeFlag(options: OptionReader, names: string[]): true | undefined {
   return options.take(names).some(value => !/^\{?(?:false|no|off|0)\}?$/i.test(value)) || undefined
 }
 
-/** Editors write the size that an image has on a page. A share of the width is a choice, so it gets reported. */
-function takePageSize(options: OptionReader): void {
-  options.take(['width', 'height', 'w', 'h', 'figwidth'], value => !/(?<!^100)%$/.test(value) || undefined)
+/** Returns 0 for what isn't a length, and undefined for a share of the width, which is a choice and gets reported. */
+function parsePixels(value: string): number | undefined {
+  if (/(?<!^100)%$/.test(value)) return undefined
+
+  const [, number, unit = 'px'] = /^([\d.]+)([a-z]+)?$/.exec(value) ?? []
+  return Number(number) * (PIXELS_PER_UNIT.get(unit) ?? 0) || 0
+}
+
+/** Editors write the size that an image has on a page. Returns its height in px. */
+function takePageHeight(options: OptionReader, { data = {} }: Image): number | undefined {
+  const [width = 0] = options.take(['width', 'w', 'figwidth'], parsePixels)
+  const [height] = options.take(['height', 'h'], parsePixels)
+  return height || (width * (data.height ?? 1)) / (data.width ?? 1) || undefined
 }
 
 /** Pandoc's `.wide` is a class, unless it has been taken as a flag. */
@@ -66,13 +77,13 @@ export function applyMediaOptions(image: Image, writtenUrl: string, context: Med
   const [posterUrl] = isMedia && !isAudioFile(image.url) ? options.take(['poster']) : []
   const poster = posterUrl ? findPoster(posterUrl, context) : undefined
   const [alt] = image.alt ? [image.alt] : options.take(['alt', 'fig-alt'])
-  takePageSize(options)
+  const pageHeight = takePageHeight(options, image)
   const classes = options.take(['class']).flatMap(value => value.split(/[\s,]+/))
   const appearsAlone = classes.includes('fragment') || takeFlag(options, ['.fragment'])
   takeClasses(options, image)
 
   return withData(
     { ...image, alt: getAltText({ ...image, alt }) },
-    { ...playback, poster, appearsAlone, options: options.listUnused() },
+    { ...playback, poster, pageHeight, appearsAlone, options: options.listUnused() },
   )
 }

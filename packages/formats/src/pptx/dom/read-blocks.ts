@@ -286,20 +286,40 @@ export function readCode(pre: Element, context: SlideContext): TextShape {
   }
 }
 
+/** In px, about a space. */
+const CELL_IMAGE_GAP = 6
+
+/**
+ * A cell can't hold images, so they lie on top of it. Returns how far its text is from the cell's left edge, or
+ * undefined if the text runs around them and has become part of one image.
+ */
+function addCellImages(cell: Element, images: Element[], context: SlideContext): number | undefined {
+  const nodes = [...cell.childNodes]
+  const texts = nodes.flatMap(listTextRects)
+  const area = mergeRects(images.map(measureElement))
+  if (!images.every(image => image.matches('img')) || texts.some(({ left }) => left < area.right - 1)) {
+    context.addInlineImage(mergeRects([...texts, area]), nodes)
+    return undefined
+  }
+
+  for (const image of images) context.addInlineImage(image.getBoundingClientRect(), [image.closest('a') ?? image])
+  return texts.length > 0 ? area.right + CELL_IMAGE_GAP - cell.getBoundingClientRect().left : 0
+}
+
 function readCell(cell: Element, context: SlideContext): TableCell {
   const nodes = [...cell.childNodes]
-  const images = listNonTextElements(nodes).filter(isVisible).map(measureElement)
-  if (images.length > 0) context.addInlineImage(mergeRects([...nodes.flatMap(listTextRects), ...images]), nodes)
+  const images = listNonTextElements(nodes).filter(isVisible)
+  const textInset = images.length > 0 ? addCellImages(cell, images, context) : 0
   const style = getComputedStyle(cell)
   const width = parsePixels(style.borderBottomWidth)
-  const paragraph = readParagraph(cell, images.length > 0 ? [] : nodes, context)
+  const paragraph = readParagraph(cell, images.length > 0 && !textInset ? [] : nodes, context)
   // Without a run, a cell would have PowerPoint's default size of 18 pt, and its row would grow.
   if (paragraph.runs.length === 0) paragraph.runs.push(createRun('', cell, context.resolveLink))
   return {
     paragraphs: [paragraph],
     fill: getFill(cell),
     borderBottom: width > 0 ? { width, color: toHexColor(style.borderBottomColor, getBackground(cell)) } : undefined,
-    padding: { left: parsePixels(style.paddingLeft), right: parsePixels(style.paddingRight) },
+    padding: { left: textInset || parsePixels(style.paddingLeft), right: parsePixels(style.paddingRight) },
   }
 }
 

@@ -86,8 +86,11 @@ export function readInlineRegion(rect: DOMRect, nodes: Node[], context: SlideCon
   if (box.width === 0 || box.height === 0) return []
 
   const click = context.readClick(nodes[0]!.parentElement!)
+  const [only] = nodes.length === 1 ? nodes : []
+  const original = only instanceof Element ? readOriginalImage(only, context.slide) : undefined
+  const alt = getAltText(...nodes)
   return [
-    { type: 'region', box, alt: getAltText(...nodes), isPhoto: false, hasVideo: false, role: 'inline', click },
+    { type: 'region', box, alt, isPhoto: false, hasVideo: false, role: 'inline', original, click },
     ...readLinkAreas(nodes, context),
   ]
 }

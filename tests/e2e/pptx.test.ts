@@ -290,3 +290,20 @@ it('exports static slides with --with-clicks and --no-steps, and a drawing with 
   expect(slides.find(({ title }) => title === 'Spawn')!.images).toHaveLength(1)
   expect(stderr).toMatch(/notice: .*more than 2000 shapes/)
 })
+
+it('keeps the images of a table on their cells, beside editable text', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'podium-pptx-'))
+  onTestFinished(() => rm(folder, { recursive: true, force: true }))
+  const table = '| Lamp | Works |\n| - | - |\n| ![Lamp](blink.gif) Desk | [![Yes](blink.gif)](https://example.org) |'
+  await writeFile(join(folder, 'a.md'), `# Lamps\n\n## Tests\n\n${table}\n`)
+  await copyFile(resolveProjectPath('tests/fixtures/image-metadata/blink.gif'), join(folder, 'blink.gif'))
+
+  await runCommand(process.execPath, [PODIUM_CLI, 'export', join(folder, 'a.md'), '-o', join(folder, 'a.pptx')])
+  const { root, images } = readPptx(await readFile(join(folder, 'a.pptx'))).slides[1]!
+
+  const gif = stripImageMetadata(await readFile(join(folder, 'blink.gif')))
+  expect(findAll(root, 'a:tr').flatMap(readParagraphs)).toEqual(['Lamp', 'Works', 'Desk', ''])
+  expect(images.map(({ alt }) => alt)).toEqual(['Lamp', 'Yes'])
+  expect(images.map(({ bytes }) => bytes.length)).toEqual([gif.length, gif.length])
+  expect(findAll(root, 'a:hlinkClick')).toHaveLength(1)
+})

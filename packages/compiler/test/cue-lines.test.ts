@@ -31,3 +31,11 @@ it.each([
 ])('joins the wrapped prose %j', prose => {
   expect(compileNote(`<!-- note:\n${prose}\n-->`)).toContain(prose.replace('\n', ' '))
 })
+
+it('keeps the lines of a note above the cues of a timed talk', () => {
+  const prose = 'Dry soil lets the water run off before the roots get any of it. '.repeat(12)
+  const source = `# Beds\n\n## Watering\n\n<!-- slide: minutes 2 -->\n\n<!-- note:\n${CUES}\n-->\n\n${prose}`
+  const { text } = compile(source, { file: 'a.md' })
+
+  expect(text).toContain(`${CUE_LINES}\n\n***`)
+})

@@ -1,8 +1,8 @@
 import type { Table, TableRow } from 'mdast'
 import { countHeaderRows } from '../../model/merged-cells.ts'
+import { sum } from '../../model/sum.ts'
 import { columns } from '../../text/measure/geometry.ts'
 import { distributeColumnWidths, measureColumns, measureRowHeights } from '../../text/measure/heights.ts'
-import { sum } from '../layouts/measure.ts'
 
 type Extents = ReturnType<typeof measureColumns>
 

@@ -31,7 +31,8 @@ function keepLineBreaks(paragraph: Paragraph): Paragraph {
     followsTag = node.type === 'html' && RE_BREAK_TAG.test(node.value)
     if (text === false) return undefined
 
-    return text.split(/(\n)/).flatMap(part => (part === '\n' ? { type: 'break' } : part ? createText(part) : []))
+    const parts = text.split(/(\n)/).filter(Boolean)
+    return parts.map((part): PhrasingContent => (part === '\n' ? { type: 'break' } : createText(part)))
   }
 
   return rewriteTree(paragraph, { enter: splitText })

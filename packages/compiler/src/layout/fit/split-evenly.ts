@@ -17,7 +17,7 @@ interface Split {
 export function splitEvenly(
   count: number,
   fits: (from: number, to: number) => boolean,
-  measure = (from: number, to: number): number => to - from,
+  measure: (from: number, to: number) => number = (from, to) => to - from,
 ): [number, number][] {
   const splits = Array.from({ length: count + 1 }, (): Split => ({ to: count, parts: 0, cost: 0 }))
 

@@ -4,11 +4,11 @@
 /** The forms of ECMA-48. */
 const ESCAPE_SEQUENCES = [
   // Colours and cursor movements.
-  /\x1B\[[0-?]*[ -/]*[@-~]/,
+  /\x1B\[[\x30-\x3F]*[\x20-\x2F]*[\x40-\x7E]/,
   // Links, window titles and images.
   /\x1B[\]PX^_][^\x07\x1B\n]*(?:\x07|\x1B\\)?/,
   // Character sets and saved cursors.
-  /\x1B[ -/]*[0-~]/,
+  /\x1B[\x20-\x2F]*[\x30-\x7E]/,
 ]
 const RE_ESCAPE_SEQUENCE = new RegExp(ESCAPE_SEQUENCES.map(({ source }) => source).join('|'), 'g')
 const RE_ERASE_LINE = /\x1B\[[02]?K/

@@ -371,7 +371,7 @@ it.each([
   expect(text).toContain(`output\n${plain}\n\`\`\``)
 })
 
-function createFrame(head: string[][], index: string[]) {
+function createIndexedFrame(head: string[][], index: string[]) {
   const toHeaders = (texts: string[]) => texts.map(text => `<th>${text}</th>`).join('')
   const rows = head.map(row => `<tr>${toHeaders(row)}</tr>`).join('')
   const body = `<tr>${toHeaders(index)}<td>4</td><td>7</td></tr>`
@@ -385,7 +385,7 @@ it.each([
   [',kg,kg;,min,max', 'North', '| | kg min | kg max |'],
 ])('heads the index of the frame %s with its own name', async (head, index, header) => {
   const rows = head.split(';').map(row => row.split(','))
-  const { text } = await importCells(code('pivot', [createFrame(rows, index.split(','))]))
+  const { text } = await importCells(code('pivot', [createIndexedFrame(rows, index.split(','))]))
 
   expect(text).toContain(header)
 })
@@ -395,7 +395,7 @@ it('keeps the text of outputs that a hidden slide may hold', async () => {
     ['crop', 'bean', 'kale'],
     ['bed', '', ''],
   ]
-  const outputs = [print('\x1B[?25hDone'), createFrame(head, ['North'])]
+  const outputs = [print('\x1B[?25hDone'), createIndexedFrame(head, ['North'])]
   const { text } = await importCells(markdown('<!-- slide: this, hide -->\n\nSee:'), code('pivot', outputs))
 
   expect(text).toContain('\x1B[?25hDone')

@@ -245,7 +245,7 @@ function serializeImage(node: Image): string {
   if (isMediaFile(node.url)) return serializeMedia(node, size)
 
   const { className, style = getMaxWidthStyle(node) } = getImageStyles(node)
-  const styles = (className ? ` class="${className}"` : '') + (style ? ` style="${style}"` : '')
+  const styles = (className ? ` class="${className.join(' ')}"` : '') + (style ? ` style="${style}"` : '')
   return `<img src="${escapeAttribute(node.url)}" alt="${escapeSyntax(node.alt ?? '')}"${size}${styles}>`
 }
 

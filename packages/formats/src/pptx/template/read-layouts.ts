@@ -174,7 +174,7 @@ function readLayout(layout: CopiedPart, master: CopiedPart): Omit<UserLayout, 'm
 
 /**
  * Lists a master's layouts, in the order of PowerPoint's menu. A master without a theme has none.
- * @param slidesByLayout the positions of the template's own slides, by their layout's path in the template
+ * `slidesByLayout` has the positions of the template's own slides, by their layout's path in the template.
  */
 export function readLayouts(part: CopiedPart, slidesByLayout: Map<string, number[]>): UserLayout[] {
   const theme = findRelated(part, 'theme')

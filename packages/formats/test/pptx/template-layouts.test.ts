@@ -85,6 +85,18 @@ describe('the choice of layouts', () => {
   })
 })
 
+// LibreOffice gives the subtitle the frame of the master's body.
+const RESAVED_COVER = [place('title', 0, [8, 30, 84, 20]), place('subTitle', 1)]
+
+it("takes the first slide's layout as the cover, however large its subtitle is", () => {
+  const layouts = {
+    other: [place('title', 0), place('subTitle', 1, [8, 35, 84, 12])],
+    first: RESAVED_COVER,
+    text: CONTENT,
+  }
+  expect(listChoices([{ name: 'School', layouts }], ['first'])[1]).toBe('first')
+})
+
 describe('a cover', () => {
   const byline: TextRun[] = [
     createRun('Ada', { field: 'author' }),
@@ -110,6 +122,12 @@ describe('a cover', () => {
   ])('fills its other placeholders %s', (_, prompts, expected) => {
     const others = prompts.map((prompt, index) => place('body', 13 + index, [30, 55 + 10 * index, 40, 8], prompt))
     expect(exportCover([...COVER, ...others]).map(readParagraphs)).toEqual([['A year'], ...expected])
+  })
+
+  it('has its text below the title if the subtitle would cover that', () => {
+    const [text] = exportCover([place('ctrTitle', 0, [8, 30, 84, 20]), place('subTitle', 1)])
+    expect(readParagraphs(text!)).toContain('A year')
+    expect(readArea(text!).top).toBeGreaterThan(49)
   })
 
   it('has the agenda only if there is room', () => {
@@ -186,6 +204,15 @@ describe('artwork', () => {
     const footer = place('ftr', 11, [20, 93, 60, 6], 'Footer').replace('<a:p>', `<a:lstStyle>${style}</a:lstStyle>$&`)
     expect(readAttributes(exportFooter(band, footer), 'a:srgbClr', 'val')).toEqual(['FFFFFF'])
     expect(findAll(exportFooter('', footer), 'a:solidFill')).toEqual([])
+  })
+
+  it('narrows a title only if it would run into a logo', () => {
+    const master = { artwork: renderLogo([84, 4, 12, 14]), layouts: { text: CONTENT } }
+    const exportTitle = (text: string) =>
+      exportSlide(createSlide(createText('title', createParagraph(text))), master)[0]!
+
+    expect(readArea(exportTitle('What lives in the pond behind our school')).right).toBeLessThanOrEqual(84.5)
+    expect(findAll(exportTitle('Frogs'), 'a:xfrm')).toEqual([])
   })
 
   it.each<Shape>([

@@ -56,7 +56,8 @@ function isSection({ type, name }: UserLayout): boolean {
 function hasTitleSlideShape({ title, bodies, extras }: TitledLayout, page: Box): boolean {
   const [, middle] = getCenter(title.box)
   const isProminent = middle > page.height * 0.25 && middle < page.height * 0.75 && title.box.width > page.width / 3
-  return isProminent && extras === 0 && bodies.every(body => getShare(body, page) < MAIN_BODY_AREA)
+  const contents = bodies.filter(({ type }) => type !== 'subTitle')
+  return isProminent && extras === 0 && contents.every(body => getShare(body, page) < MAIN_BODY_AREA)
 }
 
 /** Slides that alternate between two layouts must seem to have the same one. */

@@ -1,11 +1,11 @@
 /** Moves slides that were laid out on our own canvas into the layouts of a user's template. */
 import type { Box, ImageShape, PptxSlide, Shape, TextRun, TextShape } from '../types.ts'
 import type { ChosenLayouts, TitledLayout } from './choose-layouts.ts'
-import type { ArrangedSlide, Layout, LayoutPlaceholder } from './types.ts'
+import type { ArrangedSlide, LayoutPlaceholder } from './types.ts'
 import { inflateBox, intersectBoxes, SLIDE_BOX, uniteBoxes } from '../boxes.ts'
 import { assignPlaceholders, getLayoutType, listTexts } from './assign-placeholders.ts'
-import { findBackdrop, findClearLine, findReadableColor } from './avoid-artwork.ts'
-import { fillPlaceholder, findFittingSize, joinTexts, SEPARATOR } from './fill-placeholder.ts'
+import { avoidArtwork, findBackdrop, findClearLine, findReadableColor } from './avoid-artwork.ts'
+import { fillPlaceholder, findFittingSize, joinTexts, measureHeight, SEPARATOR } from './fill-placeholder.ts'
 import { fitTitleSlide } from './fit-title-slide.ts'
 import { fitIntoArea } from './scale-shape.ts'
 
@@ -143,11 +143,23 @@ function findTitleSize(slides: PptxSlide<Shape>[], placeholder: LayoutPlaceholde
   return Math.min(placeholder.size, ...sizes.filter(size => size >= placeholder.size * MIN_SHARED_TITLE_SCALE))
 }
 
-function fitTitle(slide: PptxSlide<Shape>, { title: placeholder }: Layout, sharedSize: number): Shape[] {
+/** A logo may lie in one end of the placeholder. Only a title that would reach it gets a narrower frame. */
+function findTitleArea({ paragraphs }: TextShape, layout: TitledLayout, size: number): LayoutPlaceholder {
+  const { title } = layout
+  const box = avoidArtwork(layout, title.box)
+  const lostWidth = (title.box.width - box.width) * (title.isCentered ? 2 : 1)
+  if (lostWidth === 0) return title
+
+  const measureAt = (width: number) => measureHeight(paragraphs, { ...title, box: { ...box, width } }, size)
+  const wouldWrap = measureAt(title.box.width - lostWidth) > measureAt(Infinity)
+  return wouldWrap ? { ...title, box, hasOwnFrame: true } : title
+}
+
+function fitTitle(slide: PptxSlide<Shape>, layout: TitledLayout, sharedSize: number): Shape[] {
   const title = findPlainTitle(slide)
   if (title) {
-    const size = Math.min(sharedSize, findFittingSize(title.paragraphs, placeholder!))
-    return [fillPlaceholder(title.paragraphs, placeholder!, size)]
+    const area = findTitleArea(title, layout, sharedSize)
+    return [fillPlaceholder(title.paragraphs, area, Math.min(sharedSize, findFittingSize(title.paragraphs, area)))]
   }
 
   const parts = listTitleShapes(slide)
@@ -156,8 +168,8 @@ function fitTitle(slide: PptxSlide<Shape>, { title: placeholder }: Layout, share
   // The text has to match the formula's image, so it keeps its position, colour and background.
   const box = inflateBox(uniteBoxes(parts.map(part => part.box)), 4)
   const plate: Shape = { type: 'vector', box, geometry: { type: 'rect' }, fill: { color: slide.background } }
-  const shapes = fitIntoArea([plate, ...parts], placeholder!, { maxScale: 1, isCentered: false })
-  return assignPlaceholders(shapes, { title: placeholder, bodies: [] })
+  const shapes = fitIntoArea([plate, ...parts], layout.title, { maxScale: 1, isCentered: false })
+  return assignPlaceholders(shapes, { title: layout.title, bodies: [] })
 }
 
 export function fitSlides(slides: PptxSlide<Shape>[], layouts: ChosenLayouts, page: Box): ArrangedSlide[] {

@@ -2,6 +2,7 @@
 import type { Box, PptxSlide, Shape, TextParagraph, TextShape } from '../types.ts'
 import type { TitledLayout } from './choose-layouts.ts'
 import type { LayoutPlaceholder } from './types.ts'
+import { containsBox } from '../boxes.ts'
 import { listTexts } from './assign-placeholders.ts'
 import { avoidArtwork, ensureReadable, findBackdrop, findReadableColor } from './avoid-artwork.ts'
 import { fillPlaceholder, getText, joinTexts, SEPARATOR } from './fill-placeholder.ts'
@@ -48,10 +49,10 @@ function convertToTextBox(text: TextShape, { isCentered }: LayoutPlaceholder): T
   return { ...text, paragraphs, placeholder: undefined, inherits: undefined }
 }
 
-/** The subtitle comes first, and the others from top to bottom. */
-function listTextPlaceholders({ bodies }: TitledLayout): LayoutPlaceholder[] {
+/** The subtitle comes first, and the others from top to bottom. LibreOffice may save one that covers the title. */
+function listTextPlaceholders({ title, bodies }: TitledLayout): LayoutPlaceholder[] {
   return bodies
-    .filter(({ size }) => size >= MIN_TEXT_SIZE)
+    .filter(body => body.size >= MIN_TEXT_SIZE && !containsBox(body.box, title.box))
     .toSorted((a, b) => Number(b.type === 'subTitle') - Number(a.type === 'subTitle') || a.box.y - b.box.y)
 }
 

@@ -47,12 +47,15 @@ describe('params.author in front matter', () => {
 describe('by: in front matter', () => {
   it.each([
     'Ann Lee',
-    'Ann Lee, Bob Ray and Cy Fox',
+    'Ann Lee, Bob Ray and Zoe Fox',
     'Ludwig van der Waals',
     'J. R. R. Ward & J.-P. Roux',
     "Dr. Siobhán O'Brien-McKay",
     'María José de la Cruz',
     'Omar al-Farsi',
+    'Jean-Luc Moreau',
+    'Marta Kowalska',
+    'Li Wei',
     'Nguyễn Văn An',
     'Иван Петров',
     'Νίκος Παππάς',
@@ -88,6 +91,19 @@ describe('by: in front matter', () => {
     'Legal Team',
     'Do Not Share',
     'TOP SECRET',
+    'Hold Publication',
+    'Project Falcon',
+    'Plan B',
+    'Fire Bob',
+    'Sarah Disagrees',
+    'Ann Lee Objects',
+    'Reason Ann',
+    'Bitte Prüfen',
+    'Ana Revisa',
+    'Срочно Проверить',
+    '田中確認',
+    '李审核',
+    '정리중',
     'Ann Lee (reviewer)',
     'Ann Lee, confidential',
     'Ann Lee or Bob Ray',
@@ -118,7 +134,7 @@ describe('by: in front matter', () => {
   })
 
   it.each(['By Ann Lee', '*Written by Ann Lee, 3 March*', 'Author: Ann'])('stays private beside %j', byline => {
-    const { outputs, notices } = publish('by: [Rex Smith]', byline)
+    const { outputs, notices } = publish('by: [Tom Smith]', byline)
 
     expect(outputs.join()).not.toContain('Smith')
     expect(notices).toMatchObject([NOTICE])
@@ -130,7 +146,7 @@ describe('by: in front matter', () => {
 
   it('stays private in the outline of an article with an author', () => {
     const { text, notices } = compileFile(
-      '---\nsource: builds.md\nby: Rex Smith\n---\n\n## A\n<!-- from: none -->\n\nB.',
+      '---\nsource: builds.md\nby: Tom Smith\n---\n\n## A\n<!-- from: none -->\n\nB.',
     )
 
     expect(text).toContain('Jo Pond')

@@ -2,7 +2,7 @@ import type { ArticleMeta } from '../../model/article-meta.ts'
 import type { FrontmatterFields } from './fields.ts'
 import { isObject } from '../../model/is-object.ts'
 import { parseLanguageTag } from '../../text/prose/language-tag.ts'
-import { hasOnlyNames } from '../../text/prose/names.ts'
+import { hasOnlyNames, looksLikeNames } from '../../text/prose/names.ts'
 import { readInlineReferences } from '../citations/inline-references.ts'
 import { listAffiliations } from './affiliations.ts'
 import { parseAuthorNames, removeAddresses } from './author-names.ts'
@@ -219,9 +219,10 @@ function readPossibleAuthors(fields: FrontmatterFields): Partial<ArticleMeta> {
 
   const key = hugoAuthor ? 'params.author' : 'by'
   const line = findKeyLine(fields, hugoAuthor ? 'authors?' : 'by')
-  if (names.every(hasOnlyNames)) return { possibleAuthors: { names, key, line } }
+  // Hugo's key is meant for authors, so it needs less proof.
+  if (names.every(hugoAuthor ? looksLikeNames : hasOnlyNames)) return { possibleAuthors: { names, key, line } }
 
-  const message = `front matter: ${key} is left out: it may not be a list of full names. To publish it, write author instead`
+  const message = `front matter: ${key} is left out: it may hold more than names. To publish it, write author instead`
   return { refused: [{ line, message, isNotice: true }] }
 }
 

@@ -1,6 +1,13 @@
 /** Recognizes bylines and people's names. */
-import { familyNames, nameParticles, nonNameWords } from '../word-lists/names.ts'
-import { hidingWords } from '../word-lists/privacy.ts'
+import { collapseWhitespace } from '../collapse-whitespace.ts'
+import {
+  cjkFamilyNames,
+  cjkGivenNameCharacters,
+  familyNameEndings,
+  familyNames,
+  givenNames,
+  nameParticles,
+} from '../word-lists/names.ts'
 import { buildWordPattern } from '../word-lists/word-pattern.ts'
 
 const RE_BYLINE = /^(?:(?:authors?|auteure?s?|autor(?:en|es|in)?|作者)\s*[:：]|(?:(?:written|posted) )?by\b:?)(.+)$/iu
@@ -10,17 +17,29 @@ const RE_SEPARATOR = /[,;&、，]|\s(?:and|et|und|y)\s/
 export const NAME = String.raw`\p{Lu}[\p{L}.'’-]*(?: [\p{L}.'’-]+){0,2} \p{Lu}[\p{L}'’-]+|\p{Lo}{2,}`
 const RE_NAME = new RegExp(`^(?:${NAME})$`, 'u')
 
-/** Such as Lee, McKay, O'Brien, al-Farsi or Min-jun. */
-const WORD = String.raw`(?:[OD]['’]|d['’]|[ae]l-)?(?:\p{Lu}\p{Ll}+){1,2}(?:[-'’]\p{L}\p{Ll}+(?:\p{Lu}\p{Ll}+)?){0,2}`
-const ABBREVIATION = String.raw`(?:\p{Lu}\.-?){1,3}|\p{Lu}|(?:Dr|Prof|Mrs?|Ms|St|Jr|Sr)\.`
-const PART = `(?:${WORD}|${ABBREVIATION})`
-const RE_CASED_NAME = new RegExp(`^${PART}(?: (?:${buildWordPattern(nameParticles)} ){0,2}${PART}){1,3}$`, 'u')
-const RE_CJK_NAME = new RegExp(
-  String.raw`^${buildWordPattern(familyNames)}\s?(?:\p{sc=Han}{1,2}|\p{sc=Hangul}{2})$`,
-  'u',
+const MAX_NAME_WORDS = 4
+const RE_CAPITALIZED_WORD = /^(?:[ae]l-)?\p{Lu}.*[\p{Ll}.]$/u
+const RE_TITLE = /^(?:Dr|Prof|Mrs?|Ms)\.? /
+const RE_INITIALS = /^(?:\p{Lu}\.-?){1,3}$/u
+const RE_PARTICLE = new RegExp(`^${buildWordPattern(nameParticles)}$`)
+const RE_GIVEN_NAME = createWordRegExp(buildWordPattern(givenNames))
+const RE_LISTED_FAMILY_NAME = createWordRegExp(buildWordPattern(familyNames))
+const RE_FAMILY_NAME = createWordRegExp(
+  String.raw`(?:[ae]l-)?${buildWordPattern(familyNames)}|(?:o['’]|mc)\p{L}+|\p{L}{2,}${buildWordPattern(familyNameEndings)}`,
 )
-const RE_NON_NAME = new RegExp(`(?<!\\p{L})${buildWordPattern(nonNameWords, hidingWords)}(?!\\p{L})`, 'iu')
-const CALENDAR_LANGUAGES = ['en', 'fr', 'de', 'es', 'ru']
+const RE_CJK_NAME = new RegExp(
+  String.raw`^${buildWordPattern(cjkFamilyNames)} ?${buildWordPattern(cjkGivenNameCharacters)}{1,2}$`,
+)
+
+function removeAccents(text: string): string {
+  return text.normalize('NFD').replace(/\p{M}/gu, '')
+}
+
+/** Matches a word without accents, or two with a hyphen, as in "Jean-Luc". */
+function createWordRegExp(pattern: string): RegExp {
+  const word = `(?:${removeAccents(pattern)})`
+  return new RegExp(`^${word}(?:-${word})?$`, 'iu')
+}
 
 function splitNames(text: string): string[] {
   return text
@@ -42,24 +61,38 @@ export function startsLikeByline(text: string): boolean {
   return /^\s*[\p{Lu}\p{Lo}@]/u.test(content) || parseByline(text).length > 0
 }
 
-function listCalendarWords(): string[] {
-  // The 8th of each month of this year falls on every day of the week.
-  const dates = Array.from({ length: 12 }, (_, month) => new Date(2001, month, 8))
+function isGivenName(word: string): boolean {
+  return RE_INITIALS.test(word) || RE_GIVEN_NAME.test(word)
+}
 
-  return CALENDAR_LANGUAGES.flatMap(language =>
-    (['month', 'weekday'] as const).flatMap(unit => {
-      const formatter = new Intl.DateTimeFormat(language, { [unit]: 'long' })
-      return dates.map(date => formatter.format(date).toLowerCase())
-    }),
+function isKnownName(name: string): boolean {
+  if (RE_CJK_NAME.test(name)) return true
+
+  const words = removeAccents(name.replace(RE_TITLE, ''))
+    .split(' ')
+    .filter(word => !RE_PARTICLE.test(word))
+  if (words.length > MAX_NAME_WORDS || !words.every(word => RE_CAPITALIZED_WORD.test(word))) return false
+
+  const [first = '', ...others] = words
+  if (others.length === 0) return false
+
+  // The family name can come first, but there an ending is too weak a sign, as in "Reason Ann".
+  if (RE_LISTED_FAMILY_NAME.test(first) && others.every(isGivenName)) return true
+  return (
+    isGivenName(first) &&
+    others.some(word => RE_FAMILY_NAME.test(word)) &&
+    others.every(word => isGivenName(word) || RE_FAMILY_NAME.test(word))
   )
 }
 
-/** Whether a text has full names and nothing else. In doubt it doesn't, as with "Ann" or "April Lee". */
-export function hasOnlyNames(text: string): boolean {
-  const names = splitNames(text.normalize().replace(/\s+/g, ' '))
-  const isName = (name: string) => (RE_CASED_NAME.test(name) || RE_CJK_NAME.test(name)) && !RE_NON_NAME.test(name)
-  if (names.length === 0 || !names.every(isName)) return false
+/** Whether a text has the form of full names. So has a remark in title case. */
+export function looksLikeNames(text: string): boolean {
+  const names = splitNames(collapseWhitespace(text))
+  return names.length > 0 && names.every(name => RE_NAME.test(name))
+}
 
-  const calendarWords = new Set(listCalendarWords())
-  return !names.flatMap(name => name.toLowerCase().split(/[ -]/)).some(word => calendarWords.has(word))
+/** Whether a text has full names and nothing else. Each word must be known as a name, so rare names fail too. */
+export function hasOnlyNames(text: string): boolean {
+  const names = splitNames(collapseWhitespace(text.normalize()))
+  return names.length > 0 && names.every(isKnownName)
 }

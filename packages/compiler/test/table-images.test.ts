@@ -48,9 +48,12 @@ it.each([
   expect([...warnings, ...omitted]).toEqual([])
 })
 
-it('takes a repeated image for a symbol', () => {
-  const { text } = publish(createTable('![](tick.png)', '![](a.png)', '![](tick.png)'))
-  expect(listHeights(text)).toEqual([LINE, ROW, LINE])
+it.each([
+  ['ticks and a single cross', ['tick', 'cross', 'tick'], LINE],
+  ['photos, of which one is repeated', ['a', 'b', 'c', 'd', 'a'], ROW],
+])('gives one height to a column of %s', (_, names, height) => {
+  const { text } = publish(createTable(...names.map(name => `![](${name}.png)`)))
+  expect(listHeights(text)).toEqual(names.map(() => height))
 })
 
 it('keeps a row of icons a table, and a row of photos a gallery', () => {

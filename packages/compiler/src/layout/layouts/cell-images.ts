@@ -11,6 +11,8 @@ const MAX_ICON_SIZE = 64
 /** An icon fits in a line of text. */
 const ICON_HEIGHT = 1.15
 const THUMBNAIL_HEIGHT = 3
+/** A column of symbols has at most this many that appear only once. */
+const MAX_SINGLE_SYMBOLS = 2
 /** The columns share this width, and the rows of a short table this height. */
 const TABLE_SPACE = { width: 28, height: 9 }
 
@@ -43,7 +45,6 @@ function listInlineImages(cell: TableCell): Image[] {
   return lines.filter(line => flattenInline(line).trim() !== '').flatMap(line => findNodes(line, 'image'))
 }
 
-/** A table repeats a symbol, such as a tick, however large its file is. */
 function findRepeatedUrls(table: Table): Set<string> {
   const seen = new Set<string>()
   const repeated = new Set<string>()
@@ -51,11 +52,33 @@ function findRepeatedUrls(table: Table): Set<string> {
   return repeated
 }
 
+/**
+ * A table repeats a symbol, such as a tick, however large its file is. The column decides, so that its only cross matches
+ * the ticks, and a photo that two rows share matches the other photos.
+ */
+function findSymbolColumns(table: Table): boolean[] {
+  const repeatedUrls = findRepeatedUrls(table)
+  const urlsByColumn: string[][] = []
+  for (const row of table.children) {
+    for (const [column, cell] of row.children.entries()) {
+      const inlineImages = new Set(listInlineImages(cell))
+      const images = findNodes(cell, 'image').filter(image => !isIcon(image) && !inlineImages.has(image))
+      const urls = (urlsByColumn[column] ??= [])
+      for (const { url } of images) urls.push(url)
+    }
+  }
+
+  return urlsByColumn.map(urls => {
+    const singles = urls.filter(url => !repeatedUrls.has(url)).length
+    return singles < urls.length && singles <= MAX_SINGLE_SYMBOLS
+  })
+}
+
 /** Gives each image that can shrink a `cellSize`: the height of a line for an icon, and of a row for any other. */
 export function sizeCellImages(table: Table): Table {
-  const repeatedUrls = findRepeatedUrls(table)
+  const isSymbolColumn = findSymbolColumns(table)
 
-  function sizeCell(cell: TableCell, rowHeight: number, columnWidth: number): TableCell {
+  function sizeCell(cell: TableCell, column: number, rowHeight: number, columnWidth: number): TableCell {
     const images = findNodes(cell, 'image')
     if (images.length === 0) return cell
 
@@ -65,7 +88,7 @@ export function sizeCellImages(table: Table): Table {
     function sizeImage(image: Nodes): Image | undefined {
       if (image.type !== 'image' || !canShrink(image)) return undefined
 
-      const isSymbol = isIcon(image) || inlineImages.has(image) || repeatedUrls.has(image.url)
+      const isSymbol = isIcon(image) || inlineImages.has(image) || isSymbolColumn[column]
       const wanted = isSymbol ? ICON_HEIGHT : Math.min(maxHeight, getPageHeight(image) / tableType.size)
       const ratio = getAspectRatio(image)
       const height = Number(Math.min(wanted, columnWidth / ratio).toPrecision(3))
@@ -79,7 +102,7 @@ export function sizeCellImages(table: Table): Table {
   const children = table.children.map((row, index) => {
     const rowHeight = index === 0 ? THUMBNAIL_HEIGHT : bodyRowHeight
     const columnWidth = TABLE_SPACE.width / row.children.length
-    return { ...row, children: row.children.map(cell => sizeCell(cell, rowHeight, columnWidth)) }
+    return { ...row, children: row.children.map((cell, column) => sizeCell(cell, column, rowHeight, columnWidth)) }
   })
   return { ...table, children }
 }

@@ -42,7 +42,7 @@ try {
     await page.close()
     return [start, load]
   })
-  reportRatio('From pressing t to a running cluster, relative to loading the slide', times, MAX_RATIO)
+  reportRatio('From pressing t to a ready cluster, relative to loading the slide', times, MAX_RATIO)
 } finally {
   await browser.close()
   await server.close()

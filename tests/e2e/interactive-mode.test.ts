@@ -122,7 +122,7 @@ describe.concurrent('interactive mode', () => {
     const { expect } = test
     const page = await openScene(await createContext(test, { reducedMotion: 'no-preference' }))
     const sceneText = await readClusterText(page)
-    // The cluster runs in real time, so its first state doesn't last.
+    // Reads the cluster's first picture, which must continue the scene's.
     const [clusterText] = await Promise.all([
       page.evaluate(captureClusterText, '.live-cluster[data-ready]'),
       page.keyboard.press('t'),

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
-import { afterAll, expect, it } from 'vitest'
+import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { serializeSimulation } from '#cluster/checkpoint'
 import { running } from '#scenes/script'
 import { createDriver } from '../src/playback-driver.ts'
@@ -60,6 +60,24 @@ it('ends a watch on rewind, since its events are undone', async () => {
   expect(isEnded).toBe(false)
   driver.goTo(driver.run.history.actions[0]!.at - 1)
   await expect.poll(() => isEnded).toBe(true)
+})
+
+it('starts a new cluster for a watch, but not a rewound one for a client that reconnects', () => {
+  const paused = createDriver(running(), 'test', undefined, () => {})
+  const { open, stop } = connectToDriver(() => paused)
+  onTestFinished(stop)
+  onTestFinished(paused.end)
+  const readPods = (query = '') => open({ method: 'GET', path: `/api/v1/pods${query}` }, { answer: () => {} })
+  paused.startOnAction()
+
+  readPods()
+  expect(paused.pace).toBe(0)
+  readPods('?watch=true')
+  expect(paused.pace).toBe(1)
+
+  paused.goTo(paused.run.cluster.now)
+  readPods('?watch=true')
+  expect(paused.pace).toBe(0)
 })
 
 it('skips to the next change: a stopped node is NotReady after about 40 s, and its pods are evicted after 5 min', async () => {

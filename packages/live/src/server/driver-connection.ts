@@ -52,12 +52,16 @@ function toStorableRequest({ headers = {}, body, ...request }: ApiRequest): ApiR
 export function connectToDriver(getDriver: () => ClusterDriver): RemoteConnection {
   const watches = new Set<() => void>()
   const timer = setInterval(() => watches.forEach(poll => poll()), POLL_INTERVAL_MS)
+  const watchedDrivers = new WeakSet<ClusterDriver>()
 
   /** A watch ends when its cluster is replaced, which happens on a rewind. */
   const watch: ClusterConnection['open'] = (request, listener) => {
-    const {
-      run: { cluster },
-    } = getDriver()
+    const driver = getDriver()
+    // `kubectl wait` would hang on a paused cluster. A later watch may only be reconnecting after a rewind.
+    if (!watchedDrivers.has(driver)) driver.wake()
+    watchedDrivers.add(driver)
+
+    const { cluster } = driver.run
     const connection = connect(cluster)
     const poll = () => (getDriver().run.cluster === cluster ? connection.deliver() : end())
     function end() {

@@ -221,6 +221,15 @@ describe('letter shortcuts', () => {
     await expect.poll(() => readEffects(page)).toEqual(['black'])
   })
 
+  it('leave Cmd+` to macOS, which switches windows with it', async () => {
+    const page = await openSlide()
+    await page.keyboard.press('Meta+`')
+    // In the overview, this key would only move the selection.
+    await page.keyboard.press('ArrowDown')
+
+    await expect.poll(() => page.locator('#slide-content [data-slidev-no="3"]').isVisible()).toBe(true)
+  })
+
   it('go by position on a Russian layout, except in a text field', async () => {
     const page = await openSlide()
     await pressKey(page, 'а', 'KeyF')

@@ -6,7 +6,7 @@ const PAGE_KEYS = ['PageDown', 'PageUp']
 /** These navigate, and also operate a control. */
 const SHARED_KEYS = [' ', 'ArrowRight', 'ArrowLeft', 'ArrowDown', 'ArrowUp']
 /** Slidev acts on these with any modifier, and only on a Latin layout. */
-const SLIDEV_LETTERS = ['d', 'f', 'g', 'o']
+const SLIDEV_CHARACTERS = ['d', 'f', 'g', 'o', '`']
 const NON_TEXT_INPUTS = ['button', 'checkbox', 'color', 'file', 'image', 'radio', 'range', 'reset', 'submit']
 /** Interactive mode has `data-keeps-keys`, and handles a clicker itself. */
 const KEEPS_KEYS_SELECTOR = 'textarea, [role=textbox], [data-keeps-keys]'
@@ -43,9 +43,9 @@ function hideFromSlidev(event: KeyboardEvent): void {
   if (findControl(event) && SHARED_KEYS.includes(event.key)) event.stopPropagation()
 }
 
-/** Keeps a letter from Slidev if it belongs to the browser, and sends the Latin letter for one of another script. */
-function correctSlidevLetter(event: KeyboardEvent): void {
-  if (!SLIDEV_LETTERS.includes(getLatinKey(event).toLowerCase())) return
+/** Keeps a key from Slidev if it belongs to the browser, and sends the Latin letter for one of another script. */
+function correctSlidevCharacter(event: KeyboardEvent): void {
+  if (!SLIDEV_CHARACTERS.includes(getLatinKey(event).toLowerCase())) return
 
   const key = getShortcutKey(event)
   if (!key) return event.stopPropagation()
@@ -94,5 +94,5 @@ export function routeKeys(): void {
   addEventListener('focusin', event => (isAfterClick ||= findControl(event)?.matches(':focus-visible') === false))
   addEventListener('keydown', routeKey, { capture: true })
   document.addEventListener('keydown', hideFromSlidev)
-  document.addEventListener('keydown', correctSlidevLetter)
+  document.addEventListener('keydown', correctSlidevCharacter)
 }

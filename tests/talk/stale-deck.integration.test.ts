@@ -1,6 +1,11 @@
 import { utimesSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
+import {
+  addChecksumBlock,
+  readChecksumBlock,
+  removeChecksumBlock,
+} from '../../packages/cli/src/slidev/checksum-block.ts'
 import { createClone, readText, runNode } from '../compat/upgraded-clone.ts'
 
 const getArticle = (language: string) => `talk/article/introducing-kubernetes-architecture.${language}.md`
@@ -36,6 +41,16 @@ it('says nothing about a newer file time, other line endings or a hand edit', ()
   expect(start('slides.md')).toBe('')
 
   edit('slides.md', text => `${text}\n# Mine\n`)
+  expect(start('slides.md')).toBe('')
+})
+
+it('says nothing about a deck of 0.13.0, which lists no sections', () => {
+  const { edit, start } = openClone()
+  edit('slides.md', text => {
+    const entries = readChecksumBlock(text)?.entries?.filter(entry => !entry.startsWith('source:')) ?? []
+    return addChecksumBlock(removeChecksumBlock(text), entries)
+  })
+
   expect(start('slides.md')).toBe('')
 })
 

@@ -16,7 +16,8 @@ import { findDeckEntry } from './restore-deck.ts'
 function describeStaleDeck(source: ArticleSource): string | undefined {
   const deck = findCommittedDeck(source)
   const base = deck && readMergeBase(deck.text)
-  if (!base || !existsSync(source.path)) return undefined
+  // The decks of 0.13.0 and earlier don't list their sections.
+  if (!deck || !base?.sections?.length || !existsSync(source.path)) return undefined
   if (isDeepStrictEqual(base.sections, hashSections(readFileSync(source.path, 'utf8')))) return undefined
 
   const fix = deck.isEdited

@@ -87,7 +87,7 @@ it('reports a missing caption, and draws a diagram that was never drawn', () => 
   fs.writeFileSync(join(clone, 'locales/en.yaml'), readText(clone, 'locales/en.yaml').replace('placed:', 'other:'))
   fs.rmSync(join(clone, 'diagrams/drawn'), { recursive: true })
   const { stderr, status } = compileDecks(clone)
-  expect(stderr).toMatch(/error: .* scenes\.pod-deleted\.captions\.placed \(lesson\.en\.md is unchanged\)/)
+  expect(stderr).toMatch(/my-scene: .* scenes\.pod-deleted\.captions\.placed/)
   expect(stderr).not.toContain('exam-path')
   expect(readText(clone, 'diagrams/drawn/exam-path.en.svg')).toContain('<svg ')
   expect(status).toBe(1)

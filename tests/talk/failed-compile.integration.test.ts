@@ -3,7 +3,7 @@ import { appendFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'
 import { expect, it } from 'vitest'
-import { createClone, readText } from '../compat/upgraded-clone.ts'
+import { createClone, readText, runNode } from '../compat/upgraded-clone.ts'
 
 const ARTICLE = 'talk/article/short.md'
 const TEXT = '# Short\n\n## Watch {#watch}\n\nA watch stays open.\n\n## Words {#words}\n\nThere are four words.\n'
@@ -41,10 +41,9 @@ it('leaves slides.md as it is, whatever the compilation fails on', { timeout: 60
   write('talk/locales/en.yaml', 'scenes: { etcd-watch: { captions: { bound: "{pdo}" } } }')
   expectFailure(['deck'], 'scenes.etcd-watch.captions.bound is not a valid ICU message')
 
-  // `build` merges an edited deck, where `deck` replaces it.
   write('slides.md', readText(clone, 'slides.md').replace('# Watch', '# Mine'))
   configure({ watch: { component: 'Missing' } })
-  expectFailure(['build'], 'watch: unknown component Missing (slides.md is unchanged)')
+  expectFailure(['deck'], 'watch: unknown component Missing (slides.md is unchanged)')
 
   write(ARTICLE, TEXT.replace('A watch stays open.', ''))
   expectFailure(['deck'], 'unknown component Missing')
@@ -54,7 +53,9 @@ it('leaves slides.md as it is, whatever the compilation fails on', { timeout: 60
   expectFailure(['deck', '--strict'], 'missing.png')
   expectFailure(['build', '--strict'], 'missing.png')
 
-  appendFileSync(join(clone, ARTICLE), '\n## More\n\n<!-- slide: scene missing -->\n')
+  write(ARTICLE, `${TEXT}\n## More\n\n<!-- slide: scene pod-starts -->\n`)
+  expect(run('deck').status).toBe(0)
+  write(ARTICLE, `${TEXT}\n## More\n\n<!-- slide: scene missing -->\n`)
   expectFailure(['deck'], 'unknown scene "missing"')
 })
 
@@ -66,3 +67,50 @@ it('needs no illustration for a hidden section', { timeout: 600_000 }, () => {
   expect(run('deck').status).toBe(0)
   expect(readText(clone, 'slides.md')).not.toContain('A watch stays open')
 })
+
+it('only warns about an illustration that slides.md never had', { timeout: 600_000 }, () => {
+  const { clone, run, configure } = createShortTalk()
+  configure({ watch: { component: 'EtcdWatch' }, words: { component: 'Missing' } })
+
+  expect(run('deck')).toMatchObject({ status: 0, stderr: expect.stringContaining('unknown component Missing') })
+  expect(readText(clone, 'slides.md')).toMatch(/<EtcdWatch[\s\S]*five words/)
+})
+
+/** Compiles as `present` does, then again after the article has stopped needing the illustration. */
+const PRESENT = `import { readFileSync, writeFileSync } from 'node:fs'
+import { loadProject, selectDecks } from './packages/cli/src/deck/project-config.ts'
+import { createProjectCompiler } from './packages/cli/src/project-compiler.ts'
+
+const project = await loadProject()
+const [deck] = selectDecks(project)
+const { compile, getFallback } = createProjectCompiler(project, deck, { outDir: process.cwd() })
+
+const warnings = await compile([], () => {})
+const [served, saved] = [getFallback(), 'slides.md'].map(file => readFileSync(file, 'utf8'))
+
+writeFileSync(deck.path, '# Short\\n\\n## Words {#words}\\n\\nThere are six words.\\n')
+await compile([deck.path], () => {})
+console.log(JSON.stringify({ warnings, served, saved }))
+process.exit()`
+
+it(
+  'presents the article and the hand edits from another file while slides.md would lose an illustration',
+  { timeout: 600_000 },
+  () => {
+    const { clone, write, configure } = createShortTalk()
+    const edited = readText(clone, 'slides.md').replace('title: Short', 'title: Mine')
+    write('slides.md', edited)
+    configure({ watch: { component: 'Missing' } })
+    write('present.js', PRESENT)
+
+    const { warnings, served, saved } = JSON.parse(
+      runNode(clone, '--import', './scripts/typescript.js', 'present.js').stdout,
+    )
+    expect(warnings.join('\n')).toContain('slides.md: unchanged, because it would lose an illustration')
+    expect(saved).toBe(edited)
+    expect(served).toMatch(/title: Mine[\s\S]*five words/)
+
+    expect(readText(clone, 'slides.md')).toContain('six words')
+    expect(readText(clone, 'slides.fallback.md')).toBe(readText(clone, 'slides.md'))
+  },
+)

@@ -26,6 +26,8 @@ export interface PresentOptions {
   /** Path of the deck. */
   entry: string
   compile: CompileFunction
+  /** Returns another file to serve, if the first compilation had to leave the deck as it was. */
+  getFallback?: () => string | undefined
   /** Files and folders that trigger a recompile. Each compilation may add more. */
   watch: string[]
   /** The Markdown articles among them. A finished save of one is compiled without delay. */
@@ -175,6 +177,12 @@ export async function present(options: PresentOptions): Promise<number> {
     slidev.kill('SIGKILL')
     await exited
     return 1
+  }
+  const fallback = options.getFallback?.()
+  if (fallback && fallback !== path) {
+    slidev.kill('SIGKILL')
+    await exited
+    return present({ ...options, entry: fallback })
   }
   try {
     assertServableStubs(dirname(path))

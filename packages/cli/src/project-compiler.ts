@@ -1,9 +1,9 @@
 import type { CacheKey } from '#base/cache'
 import type { ArticleSource, Project } from './deck/project-config.ts'
 import type { CompileFunction, PresentOptions } from './present.ts'
-import { statSync } from 'node:fs'
+import { readFileSync, statSync } from 'node:fs'
 import { basename, dirname, relative } from 'node:path'
-import { hashFiles, listFilesRecursively, readCache, writeCache } from '#base/cache'
+import { hashFiles, listFilesRecursively, readCache, writeAndRename, writeCache } from '#base/cache'
 import { resolveProjectPath } from '#base/paths'
 import { LOCALE_FOLDERS } from '#client/catalogs'
 import content from '#extension/content'
@@ -50,7 +50,7 @@ export function createProjectCompiler(
   project: Project,
   shown: ProjectDeck,
   options: ProjectOptions,
-): Pick<PresentOptions, 'entry' | 'compile' | 'watch' | 'articles'> {
+): Pick<PresentOptions, 'entry' | 'compile' | 'getFallback' | 'watch' | 'articles'> {
   const compiler = createWarmCompiler()
   const waitForCompleteSave = createPartialSaveGuard()
   const decks = [shown, ...selectDecks(project).filter(({ config }) => config.output !== shown.config.output)]
@@ -62,6 +62,8 @@ export function createProjectCompiler(
   /** The text of each edited deck when it was last compiled. */
   const checkedTexts = new Map<ProjectDeck, string | undefined>()
   const outcomes = new Map<ProjectDeck, string[] | Error>()
+  /** Once the shown deck has one, it may be what Slidev serves. */
+  let fallback: string | undefined
 
   const getOutputPath = ({ config }: ProjectDeck) => getDeckOutputPath(config, options)
   const listSources = ({ path }: ProjectDeck) =>
@@ -97,6 +99,13 @@ export function createProjectCompiler(
     reportNotices([compiled])
     checkedTexts.set(deck, editedText)
 
+    // The deck itself is still outdated.
+    if (compiled.entry !== output) {
+      if (deck === shown) fallback = compiled.entry
+      return warnings
+    }
+
+    if (deck === shown && fallback) writeAndRename(fallback, readFileSync(output, 'utf8'))
     if (outdated.delete(deck) && !editedText)
       writeCache(getCacheKey(deck), sources, { deck: hashFiles([output]), warnings })
     return warnings
@@ -154,5 +163,5 @@ export function createProjectCompiler(
     if (stale.size > 0) again()
     return warnings
   }
-  return { entry, compile, watch: [...folders, ...SOURCES, entry], articles }
+  return { entry, compile, getFallback: () => fallback, watch: [...folders, ...SOURCES, entry], articles }
 }

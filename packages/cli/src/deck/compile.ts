@@ -92,7 +92,7 @@ export async function compileArticle(input: string | ArticleSource, options: Art
   // The warnings of a merge don't count, because only saving it resolves them.
   const isRejected =
     options.strict && isCommittedOutput && sourceProblems.some(({ severity }) => severity === 'warning')
-  const { editedText, problems: editProblems } = check || isRejected ? deckDraft : await deckDraft.save()
+  const { editedText, fallback, problems: editProblems } = check || isRejected ? deckDraft : await deckDraft.save()
   const problems = isRejected ? sourceProblems : [...sourceProblems, ...editProblems]
 
   return {
@@ -100,7 +100,7 @@ export async function compileArticle(input: string | ArticleSource, options: Art
     path,
     config: sources.config,
     hiddenParts: deck.hiddenParts,
-    entry: output,
+    entry: fallback ?? output,
     name: name ?? getDeckName(article),
     language: deck.language,
     title: deck.title,

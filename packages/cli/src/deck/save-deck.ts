@@ -6,27 +6,33 @@ import type { GeneratedDeck, MergedDeck } from './merge/merge-decks.ts'
 import type { ArticleOptions } from './types.ts'
 import type { DeckFiles } from './write-decks.ts'
 import { existsSync, readFileSync } from 'node:fs'
-import { relative } from 'node:path'
+import { writeFile } from 'node:fs/promises'
+import { basename, relative } from 'node:path'
 import { UserError } from '#base/errors'
 import { projectRoot } from '#base/paths'
 import { ArticleError } from '#compiler'
+import { writeAtomically } from '../safe-write/atomic-write.ts'
+import { assertCanOverwrite } from '../safe-write/overwrite.ts'
 import { normalizeDeck } from '../slidev/checksum-block.ts'
 import { findCommittedDeck, REGENERATE_HINT } from './committed-deck.ts'
 import { compactDeck } from './compact-deck.ts'
 import { addDeckChecksum } from './deck-checksum.ts'
 import { parseProblems } from './deck-problems.ts'
+import { findLostIllustration } from './find-lost-illustration.ts'
 import { compareReadingView } from './merge/compare-reading-view.ts'
 import { hashSections } from './merge/hash-sections.ts'
 import { listHiddenText } from './merge/hidden-text.ts'
 import { addPartChecksums, mergeDecks } from './merge/merge-decks.ts'
 import { writeMergedDeck } from './merge/write-merged-deck.ts'
-import { writeDecks } from './write-decks.ts'
+import { DECK_FORMAT, writeDecks } from './write-decks.ts'
 
 interface SavedDeck {
   /** As the article gives it. */
   text: string
   /** The file's text, if it keeps edits. */
   editedText?: string
+  /** The file that has the slides, if the deck itself had to stay as it was. */
+  fallback?: string
   problems: Problem[]
 }
 
@@ -67,12 +73,6 @@ async function generateCommittedDeck({ sources, deck, resolved, lookups }: Compi
   return { text, hidden, sections: hashSections(readFileSync(sources.path, 'utf8')) }
 }
 
-/** A committed deck must not lose an illustration. In any other deck, that is a warning. A hidden slide needs none. */
-function assertIllustrated({ deck, resolved: { failures = [] } }: CompiledSources, file: string): void {
-  const failure = failures.find(({ key }) => key === undefined || deck.slides.some(({ id }) => id === key))
-  if (failure) throw new UserError(`${failure.message.replace(/\.$/, '')} (${file} is unchanged)`)
-}
-
 function draftMergedDeck(
   { path, file, text: saved }: CommittedDeck,
   generated: GeneratedDeck,
@@ -103,16 +103,9 @@ function draftMergedDeck(
   return { ...draft, save }
 }
 
-/** Writes nothing, so that the rest of the compilation can still fail. */
-export async function draftDeck(
-  compiled: CompiledSources,
-  files: DeckFiles,
-  options: ArticleOptions,
-): Promise<DeckDraft> {
+async function draftInPlace(compiled: CompiledSources, files: DeckFiles, options: ArticleOptions): Promise<DeckDraft> {
   const { check, isCommitted, edits = 'merge' } = options
   const isCommittedOutput = findCommittedDeck(compiled.sources)?.path === files.path
-  if (isCommittedOutput && edits !== 'keep') assertIllustrated(compiled, relative(projectRoot, files.path))
-
   const generated = isCommittedOutput ? await generateCommittedDeck(compiled) : undefined
   const text = generated ? addPartChecksums(generated) : compiled.deck.text
 
@@ -142,4 +135,39 @@ export async function draftDeck(
   }
 
   return { ...draft, save }
+}
+
+/** Writes the slides beside a committed deck, so that presentations and exports still follow the article. */
+function draftFallback(draft: DeckDraft, files: DeckFiles, file: string): DeckDraft {
+  const fallback = files.path.replace(/(?:\.md)?$/, '.fallback.md')
+  const warning =
+    `${file}: unchanged, because it would lose an illustration. ` +
+    `Until you fix that, the updated slides are in ${basename(fallback)}`
+
+  async function save(): Promise<SavedDeck> {
+    assertCanOverwrite(fallback, DECK_FORMAT)
+    await writeDecks([files])
+    await writeAtomically(fallback, path => writeFile(path, draft.editedText ?? draft.text))
+    return { ...draft, fallback, problems: [...draft.problems, ...parseProblems('warning', 'illustration', [warning])] }
+  }
+
+  return { ...draft, save }
+}
+
+/** Writes nothing, so that the rest of the compilation can still fail. */
+export async function draftDeck(
+  compiled: CompiledSources,
+  files: DeckFiles,
+  options: ArticleOptions,
+): Promise<DeckDraft> {
+  const draft = await draftInPlace(compiled, files, options)
+  const committed = findCommittedDeck(compiled.sources)
+  if (committed?.path !== files.path || options.edits === 'keep') return draft
+
+  const failure = findLostIllustration(compiled, committed.text, draft.editedText ?? draft.text)
+  if (!failure) return draft
+
+  if (options.edits === 'replace')
+    throw new UserError(`${failure.message.replace(/\.$/, '')} (${committed.file} is unchanged)`)
+  return draftFallback(draft, files, committed.file)
 }

@@ -21,11 +21,15 @@ export function enlargeSmallText(svg: string, width: number, height: number): st
     .replace(' viewBox=', ` style="${style}" viewBox=`)
 }
 
+/** A merge may keep the 0.13.0 version of this file or of its caller, so the first three parameters stay. */
 export async function renderPortrait(
+  _component: string,
   frame: IllustrationFrame,
-  viewBox: NonNullable<IllustrationDefinition['portraitBox']>,
   isNight: boolean,
-): Promise<string> {
+  viewBox?: IllustrationDefinition['portraitBox'],
+): Promise<string | undefined> {
+  if (!viewBox) return undefined
+
   const [, , width, height] = viewBox
   const svg = await renderToString(
     h(IllustrationSvg, {

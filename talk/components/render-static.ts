@@ -108,8 +108,8 @@ async function renderIllustration(
     steps.map(async (step, index) => {
       const { caption, altText, isPrinted, isStill } = step
       const wide = await renderFrame(step, isNight, isFullBleed)
-      const portrait =
-        portraitBox && (await renderPortrait({ ...step, parts: portraitFrames[index]!.parts }, portraitBox, isNight))
+      const portraitStep = { ...step, parts: portraitFrames[index]!.parts }
+      const portrait = await renderPortrait(component, portraitStep, isNight, portraitBox)
       return {
         frame: { wide, portrait },
         caption,

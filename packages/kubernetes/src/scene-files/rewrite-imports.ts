@@ -3,7 +3,7 @@ import { dirname, relative, resolve, sep } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { writeAndRename } from '#base/cache'
 import { projectRoot, resolveProjectPath } from '#base/paths'
-import { RENAMED_EXPORTS, resolveReleasedImport } from '#cli/project'
+import { completeIllustration, RENAMED_EXPORTS, resolveReleasedImport } from '#cli/project'
 import { isPackage } from '../../../../bin/load.js'
 
 const RE_RELATIVE_IMPORT = /(?<=\b(?:from|import|import\()\s*['"])\.{1,2}\/[^'"\n]+/g
@@ -18,6 +18,8 @@ function getRelativePath(from: string, to: string): string {
 
 interface UserModule {
   source: string
+  /** The source has a definition that the file lacks. */
+  isCompleted: boolean
   /** Current file for each relative import specifier. */
   imports: Map<string, string>
 }
@@ -35,7 +37,8 @@ function collectUserModules(file: string, modules = new Map<string, UserModule>(
   const isUserScript = RE_SCRIPT.test(file) && !RE_NOT_USER_CODE.test(getRelativePath(projectRoot, file))
   if (modules.has(file) || !isUserScript || !existsSync(file)) return modules
 
-  const source = readFileSync(file, 'utf8')
+  const written = readFileSync(file, 'utf8')
+  const source = completeIllustration(file, written)
   if (isPodiumModule(file, source)) return modules
 
   const imports = new Map(
@@ -44,7 +47,7 @@ function collectUserModules(file: string, modules = new Map<string, UserModule>(
       return [specifier, usesReleasedNames(source, specifier, current) ? writeAliasModule(current) : current]
     }),
   )
-  modules.set(file, { source, imports })
+  modules.set(file, { source, isCompleted: source !== written, imports })
   for (const imported of imports.values()) collectUserModules(imported, modules)
   return modules
 }
@@ -69,9 +72,9 @@ function writeAliasModule(file: string): string {
   return aliasModule
 }
 
-/** Finds the modules that import a moved file, or import a module that does. */
+/** Finds the modules that lack a definition or import a moved file, and those that import them. */
 function findOutdatedModules(modules: Map<string, UserModule>): Set<string> {
-  const outdated = new Set<string>()
+  const outdated = new Set([...modules].flatMap(([file, { isCompleted }]) => (isCompleted ? file : [])))
   for (let size = -1; size !== outdated.size;) {
     size = outdated.size
     for (const [file, { imports }] of modules) {

@@ -1,7 +1,7 @@
 import type { Plugin } from 'vite'
 import { normalizePath } from 'vite'
 import { resolveProjectPath } from '#base/paths'
-import { getIllustrationName, RE_DEFINITION } from '#cli/project'
+import { completeIllustration, getIllustrationName, RE_DEFINITION } from '#cli/project'
 
 const TAG_FACTORY = normalizePath(resolveProjectPath('packages/scenes/src/illustration/create-illustration-tag.ts'))
 
@@ -11,8 +11,11 @@ export function createIllustrationTagsPlugin(): Plugin {
     name: 'podium:illustration-tags',
     enforce: 'pre',
     transform: {
-      filter: { id: /\.ts$/, code: RE_DEFINITION },
-      handler(code, id) {
+      filter: { id: /\/illustrations\/[^/]+\.ts$/ },
+      handler(source, id) {
+        const code = completeIllustration(id, source)
+        if (!RE_DEFINITION.test(code)) return undefined
+
         const factoryImport = `import { createIllustrationTag } from ${JSON.stringify(TAG_FACTORY)};`
         const call = `/* @__PURE__ */ createIllustrationTag(${JSON.stringify(getIllustrationName(id))}, `
         return { code: code.replace(RE_DEFINITION, () => `${factoryImport} export default ${call}`), map: null }

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { camelize } from 'vue'
 import { babelParse, parse, walk } from 'vue/compiler-sfc'
-import { RE_DEFINITION, readViewClicks } from '../../illustration-files.ts'
+import { hasDefinition, readViewClicks } from '../../illustration-files.ts'
 import { resolveReleasedImport } from '../../upgrade/resolve-released-import.ts'
 import { parseTags } from './parse-tags.ts'
 
@@ -38,7 +38,7 @@ export function readProps(file: string): string[] | undefined {
 }
 
 function readIllustrationProps(file: string): string[] | undefined {
-  if (!RE_DEFINITION.test(readFileSync(file, 'utf8'))) return undefined
+  if (!hasDefinition(file)) return undefined
 
   const hasViews = [...readViewClicks(file).keys()].some(view => view !== 'default')
   return [...(hasViews ? ['view'] : []), 'at', 'loadFeedback']

@@ -1,8 +1,10 @@
 import type { SlideConfig } from '#compiler/config'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { compileArticle } from '../../packages/cli/src/deck/compile.ts'
-import { withPrintView } from '../../packages/cli/src/export/pdf/export-pdf.ts'
+import { exportPdf, withPrintView } from '../../packages/cli/src/export/pdf/export-pdf.ts'
+import { readPdf } from '../../packages/cli/src/export/pdf/read-pdf.ts'
 import { createProject } from '../../packages/cli/test/run-podium.ts'
 
 const SHORT = 'One line.'
@@ -58,4 +60,10 @@ it('fits a caption of two lines between each kind of picture and a footer with a
   expect(pages.filter(page => page.coversPicture || page.coversFooter)).toEqual([])
   // The drawing keeps its size from a long caption to a short one.
   expect(pages.slice(0, 4).map(({ pictureHeight }) => pictureHeight)).toEqual([358, 358, 358, 358])
+
+  // Printing lays the pages out again.
+  const out = join(folder, 'captions.pdf')
+  await exportPdf({ entry, out })
+  const { pages: printed } = await readPdf(readFileSync(out))
+  expect(printed.find(text => text.includes('street'))).toContain('kubelet')
 })

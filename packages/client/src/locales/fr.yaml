@@ -1183,7 +1183,7 @@ exercises:
   unmet: Non atteint
   control-plane-stopped: Tout le plan de contrôle est en marche
   unstable: Le résultat est durable (il va bientôt changer)
-  waiting-for: Il reste à attendre que le cluster atteigne « {goal} ». 10× accélère le temps.
+  waiting-for: Il reste à attendre que le cluster atteigne « {goal} ». 10× accélère le temps.
   waiting-to-settle: Il reste à attendre que le cluster se stabilise…
   solved: 'Résolu : {title}'
   again: Revoir

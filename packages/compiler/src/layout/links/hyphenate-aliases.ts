@@ -18,7 +18,7 @@ function toHyphenatedSlug(title: string): string {
  */
 export function hyphenateAliases(slides: Slide[], { structure: { sections } }: TransformContext): Slide[] {
   const titles = new Map(sections.map(({ id, title }) => [id, toPlainText(title)]))
-  const taken = new Set([...slides.map(({ alias }) => alias), ...sections.map(({ id }) => toRouteAlias(id))])
+  const usedAliases = new Set([...slides.map(({ alias }) => alias), ...sections.map(({ id }) => toRouteAlias(id))])
 
   return slides.map(slide => {
     const title = titles.get(slide.id.split('/')[0]!) ?? ''
@@ -26,9 +26,9 @@ export function hyphenateAliases(slides: Slide[], { structure: { sections } }: T
 
     const joined = toRouteAlias(slug(title))
     const alias = toRouteAlias(toHyphenatedSlug(title)) + slide.alias.slice(joined.length)
-    if (!`${slide.alias}-`.startsWith(`${joined}-`) || taken.has(alias)) return slide
+    if (!`${slide.alias}-`.startsWith(`${joined}-`) || usedAliases.has(alias)) return slide
 
-    taken.add(alias)
+    usedAliases.add(alias)
     return { ...slide, alias, formerAlias: slide.alias }
   })
 }

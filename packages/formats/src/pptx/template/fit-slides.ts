@@ -143,7 +143,7 @@ function findTitleSize(slides: PptxSlide<Shape>[], placeholder: LayoutPlaceholde
   return Math.min(placeholder.size, ...sizes.filter(size => size >= placeholder.size * MIN_SHARED_TITLE_SCALE))
 }
 
-/** A logo may lie in one end of the placeholder. Only a title that would reach it gets a narrower frame. */
+/** A logo may overlap one end of the placeholder. Only a title that would reach it gets a narrower frame. */
 function findTitleArea({ paragraphs }: TextShape, layout: TitledLayout, size: number): LayoutPlaceholder {
   const { title } = layout
   const box = avoidArtwork(layout, title.box)

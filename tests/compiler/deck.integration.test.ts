@@ -97,7 +97,7 @@ describe('an article compiled into a folder', () => {
       `${path}:3: image gibt-es-nicht.png not found. Add the file, or fix the path`,
       `${path}:7: image no.svg not found. Add the file, or fix the path`,
       `${path}:11: image notes.txt has an unsupported format. ` +
-        'Use PNG, JPEG, GIF, SVG, WebP, AVIF, MP4, MOV, WebM or MP3',
+        'Use PNG, JPEG, GIF, SVG, WebP, AVIF, PDF, MP4, MOV, WebM or MP3',
     ])
     const french = await compileArticle(path, { outDir: join(folder, 'fr'), language: 'fr' })
     expect(await readUnescaped(french.entry)).toContain('Image manquante\u202F: gibt-es-nicht.png')

@@ -14,6 +14,10 @@ it.each([`<!-- note:\n${CUES}\n-->`, `::: notes\n${CUES}\n:::`, `<aside class="n
   note => expect(compileNote(note)).toContain(CUE_LINES),
 )
 
+it('keeps Chinese cues on their lines', () => {
+  expect(compileNote('::: notes\n先提问\n再演示\n:::')).toContain('先提问<br>再演示')
+})
+
 it('keeps every line of a Marp note', () => {
   expect(compileNote('<!--\nAsk first.\nThen wait.\n-->', 'marp: true')).toContain('Ask first.<br>Then wait.')
 })

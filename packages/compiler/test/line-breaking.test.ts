@@ -33,7 +33,7 @@ describe('a line break in a paragraph', () => {
   })
 
   it('is removed from notes and the reading view, but not from code', () => {
-    expect(compileSection('好。\n\n::: notes\n游客\n可以\n:::').text).toContain('游客可以')
+    expect(compileSection('好。\n\n::: notes\n游客\n可以进入。\n:::').text).toContain('游客可以进入。')
     expect(JSON.stringify(buildReadingView('# T\n\n## A\n\n游客\n可以', { file: 'a.md' }))).toContain('游客可以')
     expect(compileSection('```\n游客\n可以\n```').text).toContain('游客\n可以')
   })

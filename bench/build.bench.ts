@@ -1,17 +1,18 @@
-/**
- * Compares `podium build`, which also makes a reading view and three PDFs, with the previous release and with
- * `slidev build` of the same compiled deck. Set ARTICLE to measure your own Markdown file.
- */
 import { statSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { listFilesRecursively } from '#base/cache'
 import { compileArticle } from '../packages/cli/src/deck/compile.ts'
 import { slidevBin } from '../packages/cli/src/slidev/slidev-process.ts'
+/**
+ * Compares `podium build`, which also makes a reading view and three PDFs, with the previous release and with
+ * `slidev build` of the same compiled deck. Set ARTICLE to measure your own Markdown file.
+ */
+import { BUDGETS } from '../tests/budgets.ts'
 import { ARTICLES, compareCommands, compareWithRelease, runRows } from './compare-commands.ts'
 import { installPodium } from './install-packages.ts'
 import { report, reportRatio } from './report.ts'
 
-const MAX_MEGABYTES: Record<string, number> = { prose: 1.85, example: 2.25 }
+const MAX_MEGABYTES: Record<string, number> = { prose: BUDGETS.proseSite / 1000, example: BUDGETS.exampleSite / 1000 }
 
 const { podiumBin, releaseBin } = await installPodium()
 

@@ -1,9 +1,3 @@
-/**
- * Compares `podium present` with `slidev` on the compiled deck. The row `start` is the clone's `npm start`. `articles`
- * starts an essay and the talk's article, also with the previous release, and `saves` edits them.
- * Set ARTICLE to the path of a Markdown file to measure it instead. Only that file is copied, so its images are left
- * out on both sides.
- */
 import type { Pair } from './compare-times.ts'
 import type { DevServer, DevServerOptions, ServerCommand, Startup } from './dev-server.ts'
 import { copyFile, cp, mkdir, mkdtemp, readFile, writeFile } from 'node:fs/promises'
@@ -13,6 +7,13 @@ import process from 'node:process'
 import { resolveProjectPath } from '#base/paths'
 import { compileArticle } from '../packages/cli/src/deck/compile.ts'
 import { withTemporaryFolder } from '../packages/cli/src/safe-write/temporary-folder.ts'
+/**
+ * Compares `podium present` with `slidev` on the compiled deck. The row `start` is the clone's `npm start`. `articles`
+ * starts an essay and the talk's article, also with the previous release, and `saves` edits them.
+ * Set ARTICLE to the path of a Markdown file to measure it instead. Only that file is copied, so its images are left
+ * out on both sides.
+ */
+import { BUDGETS } from '../tests/budgets.ts'
 import { measureMedianPair } from './compare-times.ts'
 import { openDeck, startDevServer } from './dev-server.ts'
 import { installPodium, MAX_RELEASE_RATIO, PREVIOUS_RELEASE } from './install-packages.ts'
@@ -20,7 +21,6 @@ import { getMedian, report, reportRatio, startRow } from './report.ts'
 
 const MAX_STARTUP_RATIO = 1.3
 const MAX_BLANK_SECONDS = 1
-const MAX_REQUESTS = 400
 const STARTUP_ROUNDS = 3
 const SAVE_ROUNDS = 9
 const ADDED = 'This sentence is edited by its author.'
@@ -175,7 +175,11 @@ async function compareStart(): Promise<void> {
     unit: ' s',
     limit: MAX_BLANK_SECONDS,
   })
-  report('Requests of npm start', { value: getMedianOf(({ requests }) => requests), unit: '', limit: MAX_REQUESTS })
+  report('Requests of npm start', {
+    value: getMedianOf(({ requests }) => requests),
+    unit: '',
+    limit: BUDGETS.devServerRequests,
+  })
 }
 
 const ROWS = ['start', 'articles', 'saves']

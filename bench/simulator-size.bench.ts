@@ -1,13 +1,12 @@
-/** The size of the simulator code that the talk's scenes use, with its dependencies. */
 import type { Rolldown } from 'vite'
 import { globSync, readFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { build } from 'vite'
 import { isWithin, projectRoot, resolveProjectPath } from '#base/paths'
 import { createYamlDataPlugin } from '../packages/kubernetes/src/vite/yaml-data-plugin.ts'
+/** The size of the simulator code that the talk's scenes use, with its dependencies. */
+import { BUDGETS } from '../tests/budgets.ts'
 import { report } from './report.ts'
-
-const MAX_KILOBYTES = 282
 
 const scenes = globSync(['talk/scenes/*.ts', 'packages/components/src/{scheduler,watch}/*.ts'], { cwd: projectRoot })
   .map(resolveProjectPath)
@@ -33,4 +32,4 @@ const { output } = (await build({
   },
 })) as Rolldown.RolldownOutput
 const { code } = output.filter(file => file.type === 'chunk').find(({ name }) => name === group.name)!
-report('Simulator, gzipped', { value: gzipSync(code).length / 1000, unit: ' kB', limit: MAX_KILOBYTES })
+report('Simulator, gzipped', { value: gzipSync(code).length / 1000, unit: ' kB', limit: BUDGETS.gzippedSimulator })

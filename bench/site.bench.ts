@@ -1,19 +1,20 @@
-/**
- * Compares how soon the talk's site and Slidev's starter deck appear on a slow phone. Uses the site that the browser
- * tests have cached, and builds it if they haven't.
- */
 import { copyFile, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
 import { projectRoot } from '#base/paths'
 import { buildSlides } from '../packages/cli/src/slidev/slidev-process.ts'
+/**
+ * Compares how soon the talk's site and Slidev's starter deck appear on a slow phone. Uses the site that the browser
+ * tests have cached, and builds it if they haven't.
+ */
+import { BUDGETS } from '../tests/budgets.ts'
 import { getBuiltSite } from '../tests/e2e/built-site.ts'
 import { measureFirstScreen, measureSecondSlide } from './first-load.ts'
 import { getMedian, report, reportRatio } from './report.ts'
 
 const RUNS = 3
-/** The first three are ratios to the starter's times. */
-const LIMITS = { first: 0.21, read: 0.4, second: 1, kilobytes: 260, requests: 35, readKilobytes: 92 }
+/** Ratios to the starter's times. */
+const LIMITS = { first: 0.21, read: 0.4, second: 1 }
 
 async function buildStarter(folder: string): Promise<string> {
   const template = join(dirname(createRequire(import.meta.url).resolve('@slidev/cli/package.json')), 'template.md')
@@ -51,13 +52,17 @@ try {
   report('Loaded for the second slide', {
     value: getFigure('second', 'kilobytes'),
     unit: ' kB',
-    limit: LIMITS.kilobytes,
+    limit: BUDGETS.secondSlide,
   })
-  report('Requests for the second slide', { value: getFigure('second', 'requests'), unit: '', limit: LIMITS.requests })
+  report('Requests for the second slide', {
+    value: getFigure('second', 'requests'),
+    unit: '',
+    limit: BUDGETS.secondSlideRequests,
+  })
   report('Loaded for the reading view, without fonts', {
     value: getFigure('read', 'kilobytes'),
     unit: ' kB',
-    limit: LIMITS.readKilobytes,
+    limit: BUDGETS.readingViewWithoutFonts,
   })
 } finally {
   await rm(folder, { recursive: true, force: true })

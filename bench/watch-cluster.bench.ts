@@ -4,6 +4,7 @@ import { createTranslator } from '../packages/client/src/locales/translate.ts'
 import { createWriterTracker } from '../packages/live/src/attribution/writer-tracker.ts'
 import { createStepBuilder } from '../packages/live/src/real-cluster/step-builder.ts'
 import { createClusterRenderer } from '../packages/live/src/ui/cluster-renderer.ts'
+import { BUDGETS } from '../tests/budgets.ts'
 import { measureCpuTime, measureMedianPair } from './compare-times.ts'
 import { report } from './report.ts'
 
@@ -17,7 +18,6 @@ const changes = 200
 /** Enough that the median is a step without JIT compilation, which counts as CPU time. */
 const STEPS = 75
 const MAX_RATIO = 1.07
-const MAX_KILOBYTES = 51
 
 function createNode(at: number): Unstructured {
   return {
@@ -87,4 +87,4 @@ report(`One step of ${changes} changes, relative to a JSON round trip of all ${p
   limit: MAX_RATIO,
   detail: `${(time * 1000).toFixed(0)} ms, ${(baseline * 1000).toFixed(0)} ms`,
 })
-report('Sent to each page', { value: size / 1000, unit: ' kB', limit: MAX_KILOBYTES })
+report('Sent to each page', { value: size / 1000, unit: ' kB', limit: BUDGETS.realClusterStep })

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { packScenes } from '../../scripts/addon/pack-scenes.ts'
 import { writeAddon } from '../../scripts/addon/write-addon.ts'
+import { BUDGETS } from '../budgets.ts'
 
 const RE_IMPORT = /from "([^"]+)"/g
 
@@ -34,7 +35,7 @@ it('contains three components and nothing that Slidev would load as layouts, sty
 
 it('contains rendered scenes and captions, and loads the simulator only on demand', async () => {
   const component = await readFile(join(folder, 'lib/podiumScene.js'), 'utf8')
-  expect(component.length).toBeLessThan(40_000)
+  expect(component.length / 1000).toBeLessThan(BUDGETS.addonComponent)
 
   const imports = new Set(listImports(component))
   let sharedSize = 0
@@ -45,7 +46,7 @@ it('contains rendered scenes and captions, and loads the simulator only on deman
     listImports(chunk).forEach(nested => imports.add(nested))
   }
   expect([...imports].filter(name => !name.startsWith('./')).sort()).toEqual(['@slidev/client', 'vue'])
-  expect(sharedSize).toBeLessThan(20_000)
+  expect(sharedSize / 1000).toBeLessThan(BUDGETS.addonSharedCode)
 
   const { captions, animation } = JSON.parse(await readFile(join(folder, 'scenes/fr/api-conflict.json'), 'utf8'))
   expect(animation.steps).toHaveLength(captions.length)

@@ -1,4 +1,3 @@
-/** The site of an article that has nothing to do with Kubernetes. */
 import type { Browser } from 'playwright-chromium'
 import type { FileServer } from './serve.ts'
 import { mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises'
@@ -8,6 +7,8 @@ import process from 'node:process'
 import { afterAll, expect, it } from 'vitest'
 import { formatManifest, MANIFEST_FILE } from '../../packages/cli/src/safe-write/generated-files-manifest.ts'
 import { PODIUM_CLI } from '../../packages/cli/test/run-podium.ts'
+/** The site of an article that has nothing to do with Kubernetes. */
+import { BUDGETS } from '../budgets.ts'
 import { findAxeViolations } from './axe.ts'
 import { runCommand } from './command.ts'
 import { test } from './fixtures.ts'
@@ -40,14 +41,14 @@ afterAll(async () => {
   await rm(folder, { recursive: true, force: true })
 })
 
-it('has the reading view and PDFs but no simulator, in less than 2 MB', async () => {
+it('has the reading view and PDFs but no simulator, within its budget', async () => {
   const names = await readdir(site, { recursive: true })
   expect(names).toEqual(
     expect.arrayContaining(['slides.pdf', 'handout.pdf', 'handout-letter.pdf', 'cover.png', 'read/share.png']),
   )
   expect(names.filter(name => /worker|cluster|code-editor/i.test(name))).toEqual([])
   const sizes = await Promise.all(names.map(async name => (await stat(join(site, name))).size))
-  expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(2_000_000)
+  expect(sizes.reduce((sum, size) => sum + size) / 1000).toBeLessThan(BUDGETS.articleSite)
   expect(await readFile(join(site, 'read/index.html'), 'utf8')).not.toContain('play/')
 })
 

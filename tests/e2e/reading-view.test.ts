@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
 import { readPdfText } from '../../packages/cli/src/export/pdf/read-pdf.ts'
+import { BUDGETS } from '../budgets.ts'
 import { findAxeViolations } from './axe.ts'
 import { test } from './fixtures.ts'
 import { measureSteps } from './measure-steps.ts'
@@ -40,13 +41,13 @@ async function open<T>(path: string, options: BrowserContextOptions, inspect: (p
 const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
 
 describe.each(decksToTest)('the reading view in $language', ({ language }) => {
-  it('loads less than 60 kB for its first screen', async () => {
+  it('stays within its budget for its first screen', async () => {
     const html = await readFile(join(folder, language, 'read/index.html'), 'utf8')
     const script = /<script type="module" src="([^"]+)"/.exec(html)![1]!
     const sizes = await Promise.all(
       ['index.html', script].map(async name => gzipSync(await readFile(join(folder, language, 'read', name))).length),
     )
-    expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(60_000)
+    expect(sizes.reduce((sum, size) => sum + size) / 1000).toBeLessThan(BUDGETS.gzippedReadingViewPage)
   })
 
   it('steps through a scene by key and by tap, in portrait on a phone', async () => {

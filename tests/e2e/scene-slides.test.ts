@@ -8,6 +8,7 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { exportPdf } from '../../packages/cli/src/export/pdf/export-pdf.ts'
 import { normalizePdfText, readPdf } from '../../packages/cli/src/export/pdf/read-pdf.ts'
 import { getSceneCaptions } from '../../packages/kubernetes/src/scene-files/presenter-cues.ts'
+import { BUDGETS } from '../budgets.ts'
 import { sceneDeck } from './built-site.ts'
 import { test } from './fixtures.ts'
 import { waitForSlide } from './geometry.ts'
@@ -234,7 +235,7 @@ describe('a scene on a slide', () => {
     })
   })
 
-  it('loads its code only when its slide is near, and less than 150 kB of it', async () => {
+  it('loads its code only when its slide is near, and stays within its budget', async () => {
     const page = await browser.newPage()
     const loaded: string[] = []
     page.on('request', request => loaded.push(new URL(request.url()).pathname))
@@ -243,12 +244,20 @@ describe('a scene on a slide', () => {
     // Slidev preloads after three seconds. A longer timer in the page always fires after that one.
     await page.evaluate(() => new Promise(resolve => setTimeout(resolve, 4000)))
     const before = new Set(loaded)
-    await page.goto(`${server.url}#/3`)
-    await page.locator('.scene').waitFor()
-    const after = [...new Set(loaded)].filter(path => !before.has(path) && /\.(?:js|css)$/.test(path))
+    // Listed in the page as the scene appears, because its controls and its cluster are prefetched soon afterwards.
+    const needed = await page.evaluate(async () => {
+      performance.clearResourceTimings()
+      await new Promise<void>(resolve => {
+        const observer = new MutationObserver(() => document.querySelector('.scene') && resolve())
+        observer.observe(document.body, { childList: true, subtree: true })
+        location.hash = '#/3'
+      })
+      return performance.getEntriesByType('resource').map(({ name }) => new URL(name).pathname)
+    })
+    const after = [...new Set(needed)].filter(path => !before.has(path) && /\.(?:js|css)$/.test(path))
     const bytes = await Promise.all(after.map(async path => gzipSync(await readFile(join(site, path))).length))
     expect(after.length).toBeGreaterThan(0)
-    expect(bytes.reduce((sum, size) => sum + size, 0)).toBeLessThan(150_000)
+    expect(bytes.reduce((sum, size) => sum + size, 0) / 1000).toBeLessThan(BUDGETS.gzippedSceneCode)
     const early = await Promise.all(
       [...before].filter(path => path.endsWith('.js')).map(path => readFile(join(site, path), 'utf8')),
     )

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { projectRoot } from '#base/paths'
 import { isFullRun } from '../../packages/compiler/test/sweep.ts'
+import { BUDGETS } from '../budgets.ts'
 import { FIXTURES, readText } from '../compat/upgraded-clone.ts'
 import { forbidSources } from './forbid-sources.ts'
 import { environment, execOptions, installGlobally, run, usePackageFolder } from './run-npm.ts'
@@ -78,7 +79,7 @@ it('updates a project of 0.9.0 as the guide says, and runs its workflow', async 
 it('packs the cluster as a small package that runs on its own', async () => {
   const { stdout } = await run('npm', ['run', 'pack:cluster'], { cwd: projectRoot, ...execOptions })
   const [, tarball, megabytes] = /(dist\/\S+\.tgz) +([\d.]+) MB/.exec(stdout)!
-  expect(Number(megabytes)).toBeLessThan(2)
+  expect(Number(megabytes) * 1000).toBeLessThan(BUDGETS.clusterPackage)
   const directory = join(folder, 'cluster')
   await mkdir(directory)
   await writeFile(join(directory, 'package.json'), '{ "private": true }')

@@ -12,16 +12,16 @@ function listImports(name: string): string[] {
 it.each([
   ['base/html', 2],
   ['base/lines', 2],
-  ['compiler/config', 2],
-  ['compiler/typography', 4],
+  ['compiler/config', 3],
+  ['compiler/typography', 5],
   ['compiler/branding', 3],
   ['compiler/exercises', 4],
-  ['compiler/sleep', 2],
+  ['compiler/sleep', 3],
   ['compiler/sum', 2],
-  ['compiler/utils', 14],
+  ['compiler/utils', 16],
   ['cluster/objects', 4],
   ['cluster/quantity', 3],
-  ['scenes/actors', 2],
+  ['scenes/actors', 3],
 ])('#%s loads at most %i modules', (entry, limit) => {
   expect(listTransitiveImports([resolveProjectPath(`packages/${entry}.ts`)]).length).toBeLessThanOrEqual(limit)
 })

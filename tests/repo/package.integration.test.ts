@@ -6,6 +6,7 @@ import { join, posix } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { projectRoot } from '#base/paths'
 import { servePrintPage } from '../../packages/cli/src/export/pdf/prebuilt/serve-print-page.ts'
+import { BUDGETS } from '../budgets.ts'
 import { createClone, readText, runNode } from '../compat/upgraded-clone.ts'
 import { listPages } from './read-docs.ts'
 
@@ -104,7 +105,7 @@ describe('the npm package', () => {
         /^(?:tests|bench|docs\/images|scripts)\/|\.(?:test|bench)\.ts$|vitest|eslint/.test(file),
       ),
     ).toEqual([])
-    expect(packed.size).toBeLessThan(7_000_000)
+    expect(packed.size / 1000).toBeLessThan(BUDGETS.package)
   })
 
   it.each([

@@ -128,7 +128,7 @@ export default antfu(
       `${CLUSTER}/**`,
       'packages/kubernetes/src/scene-files/**',
       'packages/components/src/*.ts',
-      'packages/components/src/{scheduler,watch}/**',
+      'packages/components/src/{commands,scheduler,watch}/**',
       'packages/scenes/src/frames/**',
       'talk/scenes/**',
     ],

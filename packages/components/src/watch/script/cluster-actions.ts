@@ -5,7 +5,7 @@ import { clusterHandlers, operate, pass, runUntil } from '#cluster/simulation'
 import { MAX_SLEEP_SECONDS, parseSleepSeconds, SLEEP_USAGE } from '#compiler/sleep'
 import { getSwitches, getSwitchOperations, resolveSwitchId } from '#live/actions'
 import { SceneInputError } from '#scenes/input'
-import { formatCommand } from './describe-command.ts'
+import { formatCommand } from '../../commands/describe-command.ts'
 
 export interface WatchAction {
   verb: 'sleep' | 'stop' | 'start' | 'exec'

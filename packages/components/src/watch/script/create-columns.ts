@@ -1,9 +1,9 @@
 /** The lanes and columns of a timeline. */
 import type { Unstructured } from '#cluster/apiserver'
 import type { TimelineCell, TimelineColumn, TimelineLane, TimelineRequest } from '#scenes/frames'
+import type { NoRevision } from '../../commands/describe-command.ts'
 import type { WatchInput } from '../input/watch-input.ts'
 import type { WatchAction } from './cluster-actions.ts'
-import type { NoRevision } from './describe-command.ts'
 import type { ClientWatch, CommandContext } from './list-deliveries.ts'
 import type { Revision, WriteRequest } from './list-revisions.ts'
 import type { RecordedWatcher } from './record-writes.ts'

@@ -3,7 +3,7 @@ import type { Simulation } from '#cluster/simulation'
 import type { ShortNames } from '#live/actions'
 import { getApiServer } from '#cluster/apiserver'
 import { expandShortNames, toLetter } from '#live/actions'
-import { RE_WORD } from './describe-command.ts'
+import { RE_WORD } from '../../commands/describe-command.ts'
 import { findSuffix } from './label-objects.ts'
 
 /** Any further lines are a manifest. */

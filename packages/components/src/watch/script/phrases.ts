@@ -15,8 +15,3 @@ export const estimateLength = (text: Text): number => (typeof text === 'string' 
 export const fitsInCaption = (name: string): boolean => name.length <= MAX_NAME_LENGTH
 
 export const nameInCaption = (name: string): Text => (fitsInCaption(name) ? name : { key: 'same-object' })
-
-/** Cuts between words, so that a name is either whole or left out. */
-export function truncateWords(text: string, maxLength: number): string {
-  return text.length > maxLength ? `${text.slice(0, text.lastIndexOf(' ', maxLength - 1) + 1)}…` : text
-}

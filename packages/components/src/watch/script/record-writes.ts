@@ -2,20 +2,27 @@
 import type { ReplicaSet, Stored } from '#cluster/objects'
 import type { Simulation } from '#cluster/simulation'
 import type { ShortNames } from '#live/actions'
+import type { CommandRunner, CommandWarning } from '../../commands/command-runner.ts'
+import type { NoRevision } from '../../commands/describe-command.ts'
 import type { WatchInput } from '../input/watch-input.ts'
 import type { Stall } from '../input/watch-notices.ts'
 import type { WatchAction } from './cluster-actions.ts'
-import type { NoRevision } from './describe-command.ts'
 import type { Revision } from './list-revisions.ts'
 import type { WatchClient } from './watch-client.ts'
-import type { CommandRunner, CommandWarning } from './watch-commands.ts'
 import { getApiServer } from '#cluster/apiserver'
 import { list, pass } from '#cluster/simulation'
 import { SceneInputError } from '#scenes/input'
 import { createExampleCluster } from '#scenes/script'
+import { createCommandRunner } from '../../commands/command-runner.ts'
+import {
+  checkResult,
+  describeNoRevision,
+  findUser,
+  formatCommand,
+  isReadOnly,
+} from '../../commands/describe-command.ts'
 import { API_SERVER, isStoppedBy, parseAction, runBuiltin, waitForAction } from './cluster-actions.ts'
 import { expandPodLetters, startExample } from './continue-example.ts'
-import { checkResult, describeNoRevision, findUser, formatCommand, isReadOnly } from './describe-command.ts'
 import { findStalls } from './find-stalls.ts'
 import { findSwitchId } from './identify-clients.ts'
 import { isCorrected } from './is-corrected.ts'
@@ -23,7 +30,6 @@ import { isKind } from './is-kind.ts'
 import { assignLetters, expandLetters } from './letter-pods.ts'
 import { getCachedResource, getCurrentRevision, hasKubectlWritten, listRevisions } from './list-revisions.ts'
 import { startWatchClient } from './watch-client.ts'
-import { createCommandRunner } from './watch-commands.ts'
 
 /** A watcher during one command. */
 export interface RecordedWatcher extends Pick<

@@ -1,8 +1,8 @@
 import type { CommandWatchChart, EventGroup, Message, Phrase, Text } from '#scenes/frames'
 import type { Show } from '#scenes/input'
-import type { WatchInput } from '../input/watch-input.ts'
 /** The steps of the talk's controls: each revision or fold, with its writer and the events of the watchers. */
-import type { NoRevision } from './describe-command.ts'
+import type { NoRevision } from '../../commands/describe-command.ts'
+import type { WatchInput } from '../input/watch-input.ts'
 import type { NamedClient } from './describe-revisions.ts'
 import type { WatchStory } from './describe-watchers.ts'
 import type { Fold } from './fold-revisions.ts'

@@ -1,11 +1,12 @@
 /** Explains a step of a watch: why something was written, and why each watcher got its event. */
 import type { Phrase, Text, TimelineCell } from '#scenes/frames'
+import type { NoRevision } from '../../commands/describe-command.ts'
 import type { WatchAction } from './cluster-actions.ts'
-import type { NoRevision } from './describe-command.ts'
 import type { StepSummary } from './describe-revisions.ts'
 import type { CommandContext } from './list-deliveries.ts'
 import type { Revision } from './list-revisions.ts'
 import { parseSleepSeconds } from '#compiler/sleep'
+import { truncateWords } from '../../commands/truncate-words.ts'
 import {
   countAddedTaints,
   findRejection,
@@ -20,7 +21,7 @@ import { findCause } from './find-cause.ts'
 import { listFitReasons } from './fit-reasons.ts'
 import { groupBy } from './group-by.ts'
 import { listClients, listDeliveries } from './list-deliveries.ts'
-import { createPhrase, estimateLength, truncateWords } from './phrases.ts'
+import { createPhrase, estimateLength } from './phrases.ts'
 
 /** A sentence, and an estimate of its length in characters once translated. */
 interface Sentence {

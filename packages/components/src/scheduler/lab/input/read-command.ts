@@ -1,7 +1,7 @@
 /** Checks that a command is one whose effect the lab can show. */
 import type { InputValue } from '#scenes/input'
 import { createInputError, readString } from '#scenes/input'
-import { formatCommand, RE_WORD } from '../../../watch/script/describe-command.ts'
+import { formatCommand, RE_WORD } from '../../../commands/describe-command.ts'
 
 export interface LabCommand {
   /** As it is written, with any manifest below it. */

@@ -1,15 +1,15 @@
 /** Runs a lab on an ordinary simulated cluster, and records what each command changes. */
 import type { KubernetesObject, Node, Pod } from '#cluster/objects'
 import type { Simulation } from '#cluster/simulation'
-import type { CommandResult, CommandRunner } from '../../../watch/script/watch-commands.ts'
+import type { CommandResult, CommandRunner } from '../../../commands/command-runner.ts'
 import type { InputWarn } from '../../input/input-warn.ts'
 import type { LabInput, LabObject } from '../input/lab-input.ts'
 import type { LabCommand } from '../input/read-command.ts'
 import type { Observation, ObservedPod, SchedulerObserver } from './observe-scheduler.ts'
 import { list, operate, pass } from '#cluster/simulation'
 import { SceneInputError } from '#scenes/input'
-import { checkResult } from '../../../watch/script/describe-command.ts'
-import { createCommandRunner } from '../../../watch/script/watch-commands.ts'
+import { createCommandRunner } from '../../../commands/command-runner.ts'
+import { checkResult } from '../../../commands/describe-command.ts'
 import { isFinishedPod, MAX_RUNNING_PODS } from '../../input/scheduling-fields.ts'
 import {
   blameRefusal,

@@ -1,9 +1,9 @@
 /** What the frames and errors say about a command. They are published, so they quote neither a Secret nor a file. */
 import type { TracedMessage } from '#cluster/simulation'
-import type { CommandResult } from './watch-commands.ts'
+import type { CommandResult } from './command-runner.ts'
 import { SceneInputError } from '#scenes/input'
-import { truncateWords } from './phrases.ts'
-import { RE_CONTINUATION } from './watch-commands.ts'
+import { RE_CONTINUATION } from './command-runner.ts'
+import { truncateWords } from './truncate-words.ts'
 
 /** Why a command ends without a revision. */
 export interface NoRevision {

@@ -1,4 +1,4 @@
-/** Runs the kubectl commands of a custom watch, with the input's files. */
+/** Runs the kubectl commands of a watch or a lab, with the input's files. */
 import type { KubectlWorkspace } from '#cluster/kubectl'
 import type { Simulation, TracedMessage } from '#cluster/simulation'
 

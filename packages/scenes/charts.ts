@@ -14,6 +14,14 @@ export {
   wrapText,
 } from './src/draw/charts/chart-builder.ts'
 export {
+  centreLines,
+  clampLines,
+  LINE_HEIGHT,
+  pickFittingText,
+  wrapAnywhere,
+  wrapFittingText,
+} from './src/draw/charts/fit-text.ts'
+export {
   CHANGE,
   count,
   createOverlay,

@@ -82,6 +82,53 @@ scene:
     free-quantity: '{quantity} {count, plural, other {free}}'
     pod-quantity: '{pod}: {quantity}'
     victims: '{kind, select, named {{names}} unnamed {other pods} other {{names} and other pods}}'
+    # The few words above a node's jar.
+    jar:
+      fits: fits
+      full: full
+      lacks: 'no {resource, select, gpu {GPU} other {{resource}}}'
+      only: 'only {quantity}{resource, select, cpu { of CPU} memory { of memory} storage { of storage} other {}} {count, plural, other {free}}'
+      tainted: tainted
+      tolerated: taint tolerated
+      has: has {what}
+      matches: matches
+      no-match: no match
+      missing-claim: no claim
+      admitted: admitted
+      free: '{resource, select, cpu {CPU } memory {memory } other {}}free'
+      both-free: '{length, select, long {CPU {cpu} free, memory {memory}} other {CPU {cpu}, RAM {memory}}}'
+      points: '{count, plural, one {# point} other {# points}}'
+      labelled-points: '{labels}: {points}'
+      random: random pick
+      equal: just as good
+      no-taint: no taint to avoid
+      fewer-pods: '{count, plural, =0 {no {selector} pod} other {fewer {selector} pods}}'
+      fewer-replicas: '{count, plural, =0 {alone} other {fewer replicas}}'
+      fuller: '{resource, select, cpu {less CPU free} memory {less memory free} other {fuller}}'
+      emptier: '{rank, select, first {emptiest} other {emptier}}, but {reason}'
+      better: '{plugin, select, NodeResourcesBalancedAllocation {better balanced} PodTopologySpread {spreads better} TaintToleration {fewer taints} NodeAffinity {preferred} InterPodAffinity {better neighbours} ImageLocality {less to pull} other {more points}}'
+      worse: '{plugin, select, NodeResourcesBalancedAllocation {less balanced} PodTopologySpread {spreads worse} TaintToleration {has a taint to avoid} NodeAffinity {less preferred} InterPodAffinity {worse neighbours} ImageLocality {more to pull} other {fewer points}}'
+      preempts: preempts {pods}
+      would-preempt: 'would preempt priority {priority, number}'
+    # What a pod asks for.
+    rule:
+      or: or
+      needs: needs {what}
+      prefers: 'prefers {labels}{weight, plural, =0 {} other { (weight #)}}'
+      volume: its volume needs {labels}
+      tolerates: tolerates {taints}
+      priority: 'priority {priority, number}'
+      never-preempts: never preempts
+      hostPort: needs host port {selector}
+      spread: 'spread: {mode, select, required {skew} other {prefers a skew of}} at most {maxSkew, number} per {topology}{minDomains, plural, =0 {} other {, minDomains #}}'
+      podAffinity: 'affinity: {mode, select, required {only} other {preferably}} {topology, select, node {beside} other {in the {topology} of}} {selector} pods'
+      podAntiAffinity: 'anti-affinity: {mode, select, required {never} other {preferably not}} {topology, select, node {beside} other {in the {topology} of}} another {selector} pod'
+      refusal: another pod’s anti-affinity keeps it away
+      name: '{kind, select, spread {topology spread} podAffinity {pod affinity} hostPort {host port} other {anti-affinity}}'
+      room: 'needs {resource, select, pods {room for one more pod} cpu {{quantity} of CPU on one node} memory {{quantity} of memory on one node} storage {{quantity} of storage on one node} other {{quantity} on one node}}'
+      intolerant: doesn’t tolerate the taint {taint}
+      cordon: never on a cordoned node
+      claim: needs a bound volume claim
     kubelet-stage:
       filter: Admit
       bind: Run

@@ -82,6 +82,51 @@ scene:
     free-quantity: '{quantity} {count, plural, one {libre} other {libres}}'
     pod-quantity: '{pod} : {quantity}'
     victims: '{kind, select, named {{names}} unnamed {d’autres pods} other {{names} et d’autres pods}}'
+    jar:
+      fits: convient
+      full: plein
+      lacks: 'pas de {resource, select, gpu {GPU} memory {mémoire} storage {stockage} other {{resource}}}'
+      only: '{count, plural, other {reste}} {quantity}{resource, select, cpu { de CPU} memory { de mémoire} storage { de stockage} other {}}'
+      tainted: a un taint
+      tolerated: taint toléré
+      has: a {what}
+      matches: conforme
+      no-match: non conforme
+      missing-claim: PVC absent
+      admitted: admis
+      free: '{resource, select, cpu {de CPU } memory {de mémoire } other {}}libre'
+      both-free: '{length, select, long {libre : CPU {cpu}, mémoire {memory}} other {CPU {cpu}, RAM {memory}}}'
+      points: '{count, plural, one {# point} other {# points}}'
+      labelled-points: '{labels} : {points}'
+      random: tiré au sort
+      equal: à égalité
+      no-taint: aucun taint à éviter
+      fewer-pods: '{count, plural, =0 {aucun pod {selector}} other {moins de pods {selector}}}'
+      fewer-replicas: '{count, plural, =0 {seul} other {moins de réplicas}}'
+      fuller: '{resource, select, cpu {moins de CPU libre} memory {moins de mémoire libre} other {plus rempli}}'
+      emptier: '{rank, select, first {le plus libre} other {plus libre}}, mais {reason}'
+      better: '{plugin, select, NodeResourcesBalancedAllocation {mieux équilibré} PodTopologySpread {répartit mieux} TaintToleration {moins de taints} NodeAffinity {préféré} InterPodAffinity {meilleurs voisins} ImageLocality {moins à télécharger} other {plus de points}}'
+      worse: '{plugin, select, NodeResourcesBalancedAllocation {moins équilibré} PodTopologySpread {répartit moins bien} TaintToleration {a un taint à éviter} NodeAffinity {moins apprécié} InterPodAffinity {moins bons voisins} ImageLocality {plus à télécharger} other {moins de points}}'
+      preempts: 'préemption : {pods}'
+      would-preempt: 'évincerait la priorité {priority, number}'
+    rule:
+      or: ou
+      needs: exige {what}
+      prefers: 'préfère {labels}{weight, plural, =0 {} other { (poids #)}}'
+      volume: son volume exige {labels}
+      tolerates: tolère {taints}
+      priority: 'priorité {priority, number}'
+      never-preempts: ne préempte jamais
+      hostPort: exige le port {selector} de l’hôte
+      spread: 'répartition : écart {mode, select, required {} other {souhaité }}d’au plus {maxSkew, number} par {topology, select, node {nœud} other {{topology}}}{minDomains, plural, =0 {} other {, minDomains #}}'
+      podAffinity: 'affinité : {mode, select, required {toujours} other {de préférence}} avec un pod {selector}{topology, select, node {} other { (même {topology})}}'
+      podAntiAffinity: 'anti-affinité : {mode, select, required {jamais} other {si possible pas}} avec un autre pod {selector}{topology, select, node {} other { (même {topology})}}'
+      refusal: l’anti-affinité d’un autre pod l’écarte
+      name: '{kind, select, spread {répartition} podAffinity {affinité de pod} hostPort {port de l’hôte} other {anti-affinité}}'
+      room: 'exige {resource, select, pods {une place pour un pod} cpu {{quantity} de CPU sur un même nœud} memory {{quantity} de mémoire sur un même nœud} storage {{quantity} de stockage sur un même nœud} other {{quantity} sur un même nœud}}'
+      intolerant: ne tolère pas le taint {taint}
+      cordon: jamais sur un nœud non planifiable
+      claim: exige un PVC lié
     kubelet-stage:
       filter: Admettre
       bind: Lancer

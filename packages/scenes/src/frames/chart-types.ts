@@ -174,6 +174,9 @@ export interface CandidateNode {
   evicted?: readonly string[]
   /** One for each of the chart's `podRules`. */
   ruleResults?: readonly PodRuleResult[]
+  /** How its labels compare with what the pod requires, and with what it prefers. */
+  requiredLabels?: ComparedNode
+  preferredLabels?: ComparedNode
   /** The pod's other replicas that are bound to it. */
   replicas?: readonly string[]
   victims?: Victims

@@ -23,7 +23,7 @@ import {
   VOLUME_BINDING,
 } from '../script/scheduler-filters.ts'
 import { NODE_AFFINITY, RESOURCES_FIT, TAINT_TOLERATION } from '../script/scheduler-plugins.ts'
-import { listNameTexts } from './text.ts'
+import { formatLabel, formatTaint, listNameTexts } from './text.ts'
 
 type Translate = ChartCanvas['t']
 
@@ -110,10 +110,6 @@ function createVolumeRow(t: Translate): FilterRow {
   }
 }
 
-export function formatTaint({ name, value }: NodeTaint): string {
-  return stripPrefix(name) + (value ? `=${value}` : '')
-}
-
 /** The effect is named only if it may be why a toleration for the same taint doesn't match. */
 function listTaintTexts({ pod }: SchedulingChart, taint: NodeTaint): string[] {
   const text = formatTaint(taint)
@@ -190,9 +186,7 @@ function createLabelRow(t: Translate, comparison: LabelComparison): FilterRow {
 
 /** A node's labels with their keys, and then without. */
 export function listLabelTexts(t: Translate, labels: ComparedNode['labels']): string[] {
-  const pairs = labels.map(({ name, value }) =>
-    value === undefined ? t('no-label', { name: stripPrefix(name) }) : `${stripPrefix(name)}=${value}`,
-  )
+  const pairs = labels.map(label => formatLabel(t, label))
   const values = labels.map(({ value }) => (value === undefined ? t('unlabelled') : value || '""'))
 
   return [pairs.join(', '), ...listNameTexts(values)]

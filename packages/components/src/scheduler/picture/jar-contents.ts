@@ -10,9 +10,8 @@ import {
   RESOURCES_FIT,
   TAINT_TOLERATION,
 } from '../script/scheduler-plugins.ts'
-import { formatTaint } from './filter-rows.ts'
 import { isScored } from './rows.ts'
-import { formatAmount, listNameTexts } from './text.ts'
+import { formatAmount, formatTaint, listNameTexts } from './text.ts'
 import { LINE_HEIGHT } from './theme.ts'
 
 export interface JarItem {

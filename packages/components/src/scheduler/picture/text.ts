@@ -1,7 +1,11 @@
 /** Fits the scheduling chart's names and reasons, whose length the author and the scheduler decide. */
 import type { ChartCanvas, LabelStyle } from '#scenes/charts'
+import type { ComparedNode, NodeTaint } from '#scenes/frames'
 import { measureLabel, pickFittingText } from '#scenes/charts'
 import { dropHash } from '../script/label-pods.ts'
+import { stripPrefix } from '../script/scheduler-filters.ts'
+
+export type Translate = ChartCanvas['t']
 
 export { clampLines, pickFittingText, wrapAnywhere } from '#scenes/charts'
 
@@ -14,6 +18,14 @@ export function pickLargeText(texts: readonly string[], maxWidth: number, style:
 export function formatAmount(t: ChartCanvas['t'], unit: string, count: number, isBare = false): string {
   if (unit === 'cpu' && !Number.isInteger(count)) return `${Math.round(count * 1000)}m`
   return isBare ? t('number', { value: count }) : t('quantity', { unit, count })
+}
+
+export function formatTaint({ name, value }: NodeTaint): string {
+  return stripPrefix(name) + (value ? `=${value}` : '')
+}
+
+export function formatLabel(t: Translate, { name, value }: ComparedNode['labels'][number]): string {
+  return value === undefined ? t('no-label', { name: stripPrefix(name) }) : `${stripPrefix(name)}=${value}`
 }
 
 /** All names, and then fewer and fewer with a count of the rest: `a, b, c`, `a, b +1`, `a +2`. */

@@ -5,7 +5,7 @@ import type { CandidateNode, NodePod, NodeTaint, SchedulingChart, ScorePlugin } 
 import type { RecordedPod, RecordedPreemption, RunningPod } from './record-scheduling.ts'
 import { createPodInfo, toleratesTaint } from '#cluster/scheduler'
 import { shortenNames } from '#scenes/frames'
-import { compareRequiredLabels, formatVolumeRule, listLabelRules } from './compare-labels.ts'
+import { comparePreferredLabels, compareRequiredLabels, formatVolumeRule, listLabelRules } from './compare-labels.ts'
 import { comparePods } from './compare-pods.ts'
 import {
   convertAmount,
@@ -67,14 +67,17 @@ function restrictToTarget(
   const written = daemonSet?.template.spec.tolerations?.map(formatToleration)
   const needed = chart.nodes.flatMap(({ taint }) => taint?.toleration ?? [])
 
+  const labels = compareRequiredLabels(daemonSet?.template ?? pod, nodes)
+
   return {
     ...chart,
     target,
     failureReason,
-    labels: compareRequiredLabels(daemonSet?.template ?? pod, nodes),
+    labels,
     pod: written ? { ...chart.pod, tolerations: [...written, ...needed] } : chart.pod,
-    nodes: chart.nodes.map(node => ({
+    nodes: chart.nodes.map((node, index) => ({
       ...node,
+      requiredLabels: labels?.nodes[index],
       rejection: node.name === target!.node ? node.rejection : undefined,
       isIneligible: daemonSet?.ineligibleNodes.includes(node.name),
     })),
@@ -91,11 +94,21 @@ export function describeDecision(
 ): DecisionChart {
   const labels = shortenNodeNames(nodes.map(node => node.metadata.name!))
   const { rules, results, matchedPods } = comparePods(pod, { nodes, runningPods, related })
+  const required = compareRequiredLabels(pod, nodes)
+  const preferred = comparePreferredLabels(pod, nodes)
+
   const candidates = nodes.map((node, index): CandidateNode => {
     const podsOnNode = runningPods.filter(({ nodeName }) => nodeName === node.metadata.name)
     const candidate = describeNode(decision, pod, node, labels[index]!, podsOnNode)
     const occupants = podsOnNode.map(other => describeOccupant(decision, candidate, other, matchedPods.has(other.pod)))
-    return { ...candidate, occupants, ruleResults: results[index] }
+
+    return {
+      ...candidate,
+      occupants,
+      ruleResults: results[index],
+      requiredLabels: required?.nodes[index],
+      preferredLabels: preferred?.nodes[index],
+    }
   })
 
   return {

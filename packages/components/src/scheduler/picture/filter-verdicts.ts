@@ -1,0 +1,91 @@
+/** Says in a few words how a node fared in the filters. Each list of texts goes from the fullest wording to the shortest. */
+import type { CandidateNode, ComparedNode, PodRule, PodRuleResult, SchedulingChart } from '#scenes/frames'
+import type { Translate } from './text.ts'
+import {
+  findRejectionCause,
+  getRejection,
+  MISSING_CLAIM,
+  parseShortages,
+  stripPrefix,
+} from '../script/scheduler-filters.ts'
+import { NODE_AFFINITY, RESOURCES_FIT, TAINT_TOLERATION } from '../script/scheduler-plugins.ts'
+import { formatAmount, formatLabel, listNameTexts } from './text.ts'
+
+/** The labels that decide whether the node meets a rule, such as `disk=ssd, no gpu label`. */
+export function listDecidingLabels(t: Translate, compared: ComparedNode | undefined): string[] {
+  const labels = compared?.labels.filter(({ isDeciding }) => isDeciding) ?? []
+  return labels.length > 0 ? listNameTexts(labels.map(label => formatLabel(t, label))) : []
+}
+
+/** Describes the node, not the rule: `has disk=hdd`. */
+export function describeRequiredLabels(t: Translate, { requiredLabels }: CandidateNode, isMatch: boolean): string[] {
+  const texts = listDecidingLabels(t, requiredLabels)
+  const hasValue = requiredLabels?.labels.find(({ isDeciding }) => isDeciding)?.value !== undefined
+  const sentences = hasValue ? texts.map(labels => t('jar.has', { what: labels })) : []
+
+  // A rule may also select by the node's name.
+  return [...sentences, ...texts, t(isMatch ? 'jar.matches' : 'jar.no-match')]
+}
+
+/** Names the pods that a rule finds on the node or in its domain: `web-1 is here`. */
+export function describeNearbyPods(t: Translate, { kind, topologyKey }: PodRule, result: PodRuleResult): string[] {
+  const domain = topologyKey ? `${stripPrefix(topologyKey)}=${result.domain}` : 'node'
+  const count = result.pods.length
+  const names = [...listNameTexts(result.pods), t('quantity', { unit: 'pods', count })]
+
+  return count > 0 ? names.map(pods => t('nearby', { kind, pods, count, domain })) : []
+}
+
+function describeShortage(t: Translate, node: CandidateNode, drawnResource: string | undefined): string[] {
+  const isDrawn = parseShortages(getRejection(node)).includes(drawnResource ?? '')
+  const drawn = isDrawn ? node.resources?.find(({ name }) => name === drawnResource) : undefined
+  const { name, unit, allocatable, requested } = drawn ?? node.resource
+  const resource = stripPrefix(name).replace('ephemeral-', '')
+  const count = allocatable - requested
+
+  if (allocatable === 0) return [t('jar.lacks', { resource })]
+  if (count <= 0) return [name === 'cpu' && isDrawn ? t('jar.full') : t('none-free', { resource }), t('jar.full')]
+
+  const params = { quantity: formatAmount(t, unit, count), count }
+  const named = name === 'cpu' && Number.isInteger(count) ? '' : resource
+  return [t('jar.only', { ...params, resource: named }), t('jar.only', { ...params, resource: '' }), t('no-room')]
+}
+
+/** Why the node is ruled out. It is empty if it isn't. */
+export function describeRejection(
+  t: Translate,
+  chart: SchedulingChart,
+  node: CandidateNode,
+  drawnResource?: string,
+): string[] {
+  const cause = findRejectionCause(chart, node)
+  if (!cause) return []
+
+  const { id, plugin, rule, lacksDomain } = cause
+  if (plugin === RESOURCES_FIT) return describeShortage(t, node, drawnResource)
+  if (plugin === NODE_AFFINITY) return describeRequiredLabels(t, node, false)
+  if (plugin === TAINT_TOLERATION && !chart.pod.tolerations?.length) return [t('jar.tainted')]
+  if (id === MISSING_CLAIM) return [t('jar.missing-claim')]
+  if (lacksDomain) return [t('no-label', { name: stripPrefix(rule!.topologyKey!) }), t('jar.no-match')]
+
+  const result = rule && node.ruleResults![chart.podRules!.indexOf(rule)]!
+  const params = {
+    cause: rule?.kind ?? id,
+    selector: rule?.selector ?? '',
+    skew: result?.skew ? result.skew.count - result.skew.min : 0,
+    maxSkew: rule?.maxSkew ?? 0,
+  }
+  const reasons = ['long', 'short'].map(length => t('verdict', { ...params, length }))
+
+  return rule && rule.kind !== 'spread' ? [...describeNearbyPods(t, rule, result!), ...reasons] : reasons
+}
+
+/** How a feasible node meets the rule that the author wrote, or else that the pod fits. */
+export function describeFit(t: Translate, { podRules = [] }: SchedulingChart, node: CandidateNode): string[] {
+  const index = podRules.findIndex(({ kind, isRequired }) => kind === 'podAffinity' && isRequired)
+  const nearby = index < 0 ? [] : describeNearbyPods(t, podRules[index]!, node.ruleResults![index]!)
+  const labels = node.requiredLabels?.isMatch ? describeRequiredLabels(t, node, true).slice(0, -1) : []
+  const tolerated = node.taint?.outcome === 'tolerated' ? [t('jar.tolerated')] : []
+
+  return [...nearby, ...tolerated, ...labels, t('jar.fits')]
+}

@@ -1,0 +1,111 @@
+/** What a pod asks for, in plain words. */
+import type { CandidateNode, LabelRule, PodRule, SchedulingChart } from '#scenes/frames'
+import type { Translate } from './text.ts'
+import {
+  findRejectionCause,
+  MISSING_CLAIM,
+  NODE_UNSCHEDULABLE,
+  PLUGIN_BY_RULE,
+  stripPrefix,
+  UNBOUND_CLAIM,
+  VOLUME_BINDING,
+} from '../script/scheduler-filters.ts'
+import { NODE_AFFINITY, RESOURCES_FIT, TAINT_TOLERATION } from '../script/scheduler-plugins.ts'
+import { formatAmount, formatTaint, listNameTexts } from './text.ts'
+
+export interface RuleText {
+  /** That of the rejections that it causes, if it is required. */
+  id: string
+  /** From the fullest wording to the shortest. */
+  texts: string[]
+  /** The plugin that scores it, if it is a preference. */
+  scoredBy?: string
+}
+
+/** A selector such as `app=web`, whose value names the pods. */
+const RE_APP_LABEL = /^(?:app|k8s-app|app\.kubernetes\.io\/name)=([\w.-]+)$/
+/** `disk: ssd` from a `nodeSelector`, or `zone In b`. */
+const RE_ONE_VALUE = /(?:: | In )(?=[^,]+$)/
+
+function formatTerms(t: Translate, { terms }: LabelRule): string {
+  const format = (requirement: string) => stripPrefix(requirement).replace(RE_ONE_VALUE, '=')
+  return terms.map(requirements => requirements.map(format).join(', ')).join(` ${t('rule.or')} `)
+}
+
+function describePodRule(t: Translate, rule: PodRule, index: number): RuleText {
+  const { kind, isRequired, selector, topologyKey = 'node', maxSkew = 0, minDomains = 0 } = rule
+  const params = {
+    mode: isRequired ? 'required' : 'preferred',
+    selector: RE_APP_LABEL.exec(selector)?.[1] ?? selector,
+    topology: stripPrefix(topologyKey),
+    maxSkew,
+    minDomains,
+  }
+
+  return {
+    id: `rule-${index}`,
+    texts: [t(`rule.${kind}`, params), t('rule.name', { kind })],
+    scoredBy: isRequired ? undefined : PLUGIN_BY_RULE[kind],
+  }
+}
+
+function describeLabelRules(t: Translate, rules: readonly LabelRule[]): RuleText[] {
+  const hasSeveralPreferences = rules.filter(({ source }) => source === 'preferred').length > 1
+
+  return rules.map(rule => {
+    const labels = formatTerms(t, rule)
+    const name = rule.source === 'nodeSelector' ? rule.source : 'nodeAffinity'
+    if (rule.source !== 'preferred') return { id: NODE_AFFINITY, texts: [t('rule.needs', { what: labels }), name] }
+
+    const weight = hasSeveralPreferences ? rule.weight! : 0
+    return { id: 'preferred', texts: [t('rule.prefers', { labels, weight }), name], scoredBy: NODE_AFFINITY }
+  })
+}
+
+/** The rules that the author wrote. Requests aren't among them. */
+export function listPodRules(t: Translate, { pod, podRules = [] }: SchedulingChart): RuleText[] {
+  const { labelRules = [], volumeRules = [], tolerations = [], priority, preemptionPolicy } = pod
+  const createRule = (id: string, texts: string[]): RuleText => ({ id, texts })
+  const listTolerations = () => listNameTexts([...new Set(tolerations)]).map(taints => t('rule.tolerates', { taints }))
+
+  return [
+    ...podRules.flatMap((rule, index) => (rule.kind === 'refusal' ? [] : describePodRule(t, rule, index))),
+    ...describeLabelRules(t, labelRules),
+    ...volumeRules.map(rule => createRule(VOLUME_BINDING, [t('rule.volume', { labels: formatTerms(t, rule) }), 'PV'])),
+    ...(tolerations.length > 0 ? [createRule('tolerations', listTolerations())] : []),
+    ...(priority ? [createRule('priority', [t('rule.priority', { priority })])] : []),
+    ...(preemptionPolicy === 'Never' ? [createRule('preemptionPolicy', [t('rule.never-preempts')])] : []),
+  ]
+}
+
+function describeBlockingRule(t: Translate, chart: SchedulingChart, node: CandidateNode): RuleText[] {
+  const cause = findRejectionCause(chart, node)
+  if (!cause) return []
+
+  const { id, plugin, rule } = cause
+  if (rule) return [describePodRule(t, rule, chart.podRules!.indexOf(rule))]
+
+  const written = listPodRules(t, chart).filter(candidate => candidate.id === id)
+  if (written.length > 0) return written
+
+  if (plugin === RESOURCES_FIT) {
+    const { name, unit, request } = node.resource
+    const resource = name === 'cpu' && Number.isInteger(request) ? '' : stripPrefix(name).replace('ephemeral-', '')
+    return [{ id, texts: [t('rule.room', { resource, quantity: formatAmount(t, unit, request) }), t('no-room')] }]
+  }
+
+  if (plugin === TAINT_TOLERATION && node.taint)
+    return [{ id, texts: [t('rule.intolerant', { taint: formatTaint(node.taint) }), 'taint'] }]
+  if (plugin === NODE_UNSCHEDULABLE) return [{ id, texts: [t('rule.cordon'), t('cordoned')] }]
+  if (id === UNBOUND_CLAIM || id === MISSING_CLAIM) return [{ id, texts: [t('rule.claim'), 'PVC'] }]
+
+  return [{ id, texts: [t('verdict', { cause: id, length: 'long', selector: '', skew: 0, maxSkew: 0 })] }]
+}
+
+/** The rules that hold a Pending pod back. The one that rules out the most nodes comes first. */
+export function listBlockingRules(t: Translate, chart: SchedulingChart): RuleText[] {
+  const rules = chart.nodes.flatMap(node => describeBlockingRule(t, chart, node))
+  const count = ({ id }: RuleText) => rules.filter(other => other.id === id).length
+
+  return [...new Map(rules.map(rule => [rule.texts[0], rule])).values()].sort((a, b) => count(b) - count(a))
+}

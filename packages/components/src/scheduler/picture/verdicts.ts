@@ -1,0 +1,103 @@
+/** Turns a decision into the few words above each jar. */
+import type { CandidateNode, SchedulingChart } from '#scenes/frames'
+import type { JarVerdict } from '#scenes/jars'
+import type { Translate } from './text.ts'
+import { getRejection, isAdmission } from '../script/scheduler-filters.ts'
+import {
+  getMaxPoints,
+  getPoints,
+  getVictimPriority,
+  NODE_AFFINITY,
+  RESOURCES_FIT,
+} from '../script/scheduler-plugins.ts'
+import { describeFit, describeRejection, describeRequiredLabels } from './filter-verdicts.ts'
+import { describeFreeShare, describePreferredLabels, describeRival, describeWinner } from './score-verdicts.ts'
+import { listNameTexts } from './text.ts'
+
+/** `drawnResource` is the one that the jars show, if any. A node that the step says nothing about has no entry. */
+export function describeVerdicts(
+  t: Translate,
+  chart: SchedulingChart,
+  drawnResource?: string,
+): Map<string, JarVerdict> {
+  const entries = chart.nodes.map(node => [node.name, describeVerdict(t, chart, node, drawnResource)] as const)
+  return new Map(entries.flatMap(([name, verdict]) => (verdict ? [[name, verdict]] : [])))
+}
+
+export function describeVerdict(
+  t: Translate,
+  chart: SchedulingChart,
+  node: CandidateNode,
+  drawnResource?: string,
+): JarVerdict | undefined {
+  const { stage, target } = chart
+  if (target && node.name !== target.node) return describeUntargeted(t, node)
+  if (stage === 'pending') return undefined
+
+  if (stage === 'required') {
+    const isMatch = node.requiredLabels?.isMatch ?? getRejection(node)?.plugin !== NODE_AFFINITY
+    return { kind: isMatch ? 'passed' : 'failed', texts: describeRequiredLabels(t, node, isMatch) }
+  }
+
+  const rejection = describeRejection(t, chart, node, drawnResource)
+  if (chart.nodes.some(({ victims }) => victims)) return describePreemption(t, chart, node, rejection)
+  if (rejection.length > 0) return { kind: 'failed', texts: rejection }
+
+  if (stage === 'filter' || chart.plugins.length === 0 || !node.score) {
+    const isChosen = stage !== 'filter' && node.name === chart.chosen && !target
+    const texts = isAdmission(chart) && stage !== 'filter' ? [t('jar.admitted')] : describeFit(t, chart, node)
+    return { kind: isChosen ? 'chosen' : 'passed', texts }
+  }
+
+  return describeScore(t, chart, node, drawnResource)
+}
+
+/** No filter runs on it, but a DaemonSet's controller may have left it out. */
+function describeUntargeted(t: Translate, node: CandidateNode): JarVerdict | undefined {
+  if (!node.isIneligible) return undefined
+
+  const lacksLabels = node.requiredLabels?.isMatch === false
+  return { kind: 'failed', texts: lacksLabels ? describeRequiredLabels(t, node, false) : [t('jar.tainted')] }
+}
+
+function describeScore(t: Translate, chart: SchedulingChart, node: CandidateNode, drawn?: string): JarVerdict {
+  const getKind = (plugin: string) => {
+    const points = getPoints(node, plugin)
+    return points > 0 && points === getMaxPoints(chart.nodes, plugin) ? 'leading' : 'neutral'
+  }
+
+  if (chart.stage === 'score') return { kind: getKind(RESOURCES_FIT), ...describeFreeShare(t, chart, node, drawn) }
+  if (chart.stage === 'preferred') {
+    const points = t('jar.points', { count: getPoints(node, NODE_AFFINITY) })
+    const texts = describePreferredLabels(t, node).map(labels => t('jar.labelled-points', { labels, points }))
+    return { kind: getKind(NODE_AFFINITY), texts: [...texts, points] }
+  }
+
+  if (node.name === chart.chosen) return { kind: 'chosen', ...describeWinner(t, chart, drawn) }
+  return { kind: 'neutral', ...describeRival(t, chart, node, drawn) }
+}
+
+/** Who must leave the nominated node, and why the others weren't chosen. */
+function describePreemption(
+  t: Translate,
+  chart: SchedulingChart,
+  node: CandidateNode,
+  rejection: string[],
+): JarVerdict {
+  if (node.victims) {
+    const { kind, names } = node.victims
+    const lists = kind === 'named' ? listNameTexts(names.split(', ')) : [t('victims', { kind, names })]
+    return {
+      kind: 'chosen',
+      texts: [...lists, t('victims', { kind: 'unnamed', names })].map(pods => t('jar.preempts', { pods })),
+    }
+  }
+
+  const priority = getVictimPriority(node)
+  if (priority !== undefined) return { kind: 'failed', texts: [t('jar.would-preempt', { priority }), ...rejection] }
+
+  const hasLower = node.occupants?.some(pod => pod.priority < (chart.pod.priority ?? 0)) ?? true
+  const isFull = getRejection(node)?.plugin === RESOURCES_FIT && Boolean(node.occupants?.length)
+  const explained = isFull && !hasLower ? rejection.map(reason => `${reason}, ${t('none-lower')}`) : []
+  return { kind: 'failed', texts: [...explained, ...rejection] }
+}

@@ -1,7 +1,15 @@
 import type { Pod } from '#cluster/objects'
+import type { GateCase } from '../../../packages/cluster/test/apiserver/scheduling-gate-cases.ts'
+import type { RealControlPlane } from './real-control-plane.ts'
 import { text } from 'node:stream/consumers'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { stringify } from 'yaml'
+import { startCluster as startSimulator } from '#cluster/index'
+import {
+  createGatedPod,
+  GATE_CASES,
+  runSimulatedGateCase,
+} from '../../../packages/cluster/test/apiserver/scheduling-gate-cases.ts'
 import { readLabInput } from '../../../packages/components/src/scheduler/lab/input/lab-input.ts'
 import { recordLab } from '../../../packages/components/src/scheduler/lab/script/record-lab.ts'
 import { listCharts } from '../../../packages/components/test/watch/play-watch-steps.ts'
@@ -10,6 +18,7 @@ import { startKubelets } from './stand-in-kubelets.ts'
 
 const POLL = { timeout: 120_000, interval: 250 }
 const PODS = '/api/v1/namespaces/default/pods'
+const EVENTS = '/api/v1/namespaces/default/events'
 const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps'
 
 const toYaml = (...objects: object[]) => objects.map(object => stringify(object)).join('---\n')
@@ -81,6 +90,20 @@ function describePlacement({ metadata, spec, status }: Pod): string {
   return `${metadata.labels!.app}: ${spec.nodeName ?? reason}, ${status?.phase}`
 }
 
+/** Returns kubectl's errors. */
+async function runRealGateCase({ name, spec, patch }: GateCase, { runKubectl }: RealControlPlane): Promise<string> {
+  try {
+    await runKubectl('kubectl create -f pod.yaml', { 'pod.yaml': toYaml(createGatedPod(name, spec)) })
+    if (patch) await runKubectl(`kubectl patch pod ${name} --type=merge -p ${JSON.stringify({ spec: patch })}`)
+    return ''
+  } catch (error) {
+    return (error as { stderr: string }).stderr
+  }
+}
+
+/** A pod's spec has other fields in each version of Kubernetes. */
+const removeSpecDiff = (errors: string) => errors.split('\n@@')[0]
+
 async function startCluster() {
   const controlPlane = await startControlPlane()
   onTestFinished(controlPlane.stop)
@@ -108,6 +131,35 @@ describe.runIf(hasControlPlane())('a real control plane (needs kube-apiserver)',
       await runKubectl(command)
       await expect.poll(listPlacements, { ...POLL, message: command }).toEqual(simulated)
     }
+  })
+
+  it('treats scheduling gates as the simulator does', async () => {
+    const simulator = startSimulator({ nodes: 1 })
+    const controlPlane = await startCluster()
+    const { send, runKubectl } = controlPlane
+    onTestFinished(startKubelets(controlPlane))
+    await runKubectl('kubectl apply -f node.yaml', { 'node.yaml': toYaml(createNode('node-1', 2)) })
+
+    for (const gateCase of GATE_CASES) {
+      const simulated = await runSimulatedGateCase(gateCase, simulator)
+      const real = await runRealGateCase(gateCase, controlPlane)
+      expect.soft(removeSpecDiff(simulated), gateCase.name).toBe(removeSpecDiff(real))
+    }
+
+    simulator.pass(60_000)
+    const simulatedPods: Pod[] = JSON.parse((await simulator.kubectl('get pods -o json')).output).items
+    const listPlacements = async () => (await send('GET', PODS)).items.map(describePlacement)
+    await expect.poll(listPlacements, POLL).toEqual(simulatedPods.map(describePlacement))
+
+    const { status } = await send('GET', `${PODS}/remove-one`)
+    const { conditions } = simulatedPods.find(({ metadata }) => metadata.name === 'remove-one')!.status!
+    expect(conditions).toEqual([{ ...status.conditions[0], lastTransitionTime: expect.any(String) }])
+    expect(status.conditions[0].lastTransitionTime).toEqual(expect.any(String))
+    expect((await send('GET', `${EVENTS}?fieldSelector=involvedObject.name=remove-one`)).items).toEqual([])
+
+    const binding = { metadata: { name: 'remove-one' }, target: { name: 'node-1' } }
+    const { message } = await send('POST', `${PODS}/remove-one/binding`, binding)
+    expect(message).toContain('pod remove-one has non-empty .spec.schedulingGates')
   })
 
   it.each([

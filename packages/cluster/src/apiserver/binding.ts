@@ -20,6 +20,7 @@ import {
   createInternalError,
   throwNotModelled,
 } from './status-errors.ts'
+import { isGated } from './validation/scheduling-gates.ts'
 
 const topology = ['topology.kubernetes.io/region', 'topology.kubernetes.io/zone']
 
@@ -78,6 +79,7 @@ export function* handleBinding(target: ResourceContext): Flow<ApiResponse> {
         throw createBindingConflict(`pod ${name} is being deleted, cannot be assigned to a host`)
       if (pod.spec.nodeName)
         throw createBindingConflict(`pod ${name} is already assigned to node ${JSON.stringify(pod.spec.nodeName)}`)
+      if (isGated(pod.spec)) throw createBindingConflict(`pod ${name} has non-empty .spec.schedulingGates`)
       pod.spec.nodeName = binding.target.name
       // Copy the node's topology labels to the pod, where its containers can read them.
       for (const label of topology) {

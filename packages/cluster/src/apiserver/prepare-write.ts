@@ -59,6 +59,7 @@ export function validateNew(target: ResourceContext, object: Unstructured): void
   assertValid(target, object.metadata.name ?? '', [
     ...validateObjectMeta(object.metadata, type.nameRule),
     ...(type.validate?.(object) ?? []),
+    ...(type.validateCreate?.(object) ?? []),
   ])
 }
 

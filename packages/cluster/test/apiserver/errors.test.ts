@@ -3,6 +3,7 @@ import type { Unstructured } from '../../src/apiserver/status-errors.ts'
 import type { DirectServer } from './direct-server.ts'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { createDirectServer, handleDirectRequest } from './direct-server.ts'
+import { createGatedPod } from './scheduling-gate-cases.ts'
 
 const configMaps = '/api/v1/namespaces/default/configmaps'
 const json = { 'content-type': 'application/json-patch+json' }
@@ -71,6 +72,16 @@ describe('preconditions', () => {
         target: { name: 'n' },
       }),
     ).toBe('404 namespaces "nowhere" not found')
+  })
+
+  it('refuses to bind a gated pod', () => {
+    const pods = '/api/v1/namespaces/default/pods'
+    send('POST', '/api/v1/namespaces/default/serviceaccounts', { metadata: { name: 'default' } })
+    send('POST', pods, createGatedPod('gated'))
+
+    expect(sendForError('POST', `${pods}/gated/binding`, { metadata: { name: 'gated' }, target: { name: 'n' } })).toBe(
+      '409 Operation cannot be fulfilled on pods/binding "gated": pod gated has non-empty .spec.schedulingGates',
+    )
   })
 })
 

@@ -57,6 +57,11 @@ function dump(value: unknown, type: FieldType, pointer: boolean): unknown {
   return type.is === 'struct' ? dumpStruct(value as Unstructured, getStruct(type.of)) : value
 }
 
+/** Returns a value as Go prints the internal struct in a validation error. */
+export function toInternalForm(value: Unstructured, structName: string): Unstructured {
+  return dumpStruct(value, getStruct(structName))
+}
+
 function dumpSpecLines(spec: Unstructured): string[] {
   const movedValues = Object.fromEntries(securityContextFields.map(name => [name, spec[name]]))
   return JSON.stringify(

@@ -4,9 +4,16 @@ import type { Unstructured } from '../status-errors.ts'
 import type { ResourceType } from './resource-type.ts'
 import { isDeepEqual } from '../../json.ts'
 import { createForbiddenFieldError } from '../field-error.ts'
+import { setCondition } from '../pod-conditions.ts'
 import { throwNotModelled } from '../status-errors.ts'
 import { dnsSubdomain, isIPv4, isQualifiedName } from '../validation/names.ts'
 import { validatePodSpec } from '../validation/pod-spec.ts'
+import {
+  isGated,
+  revertGatedFields,
+  validateGatedNodeName,
+  validateGatedUpdate,
+} from '../validation/scheduling-gates.ts'
 import { getHostnameWarnings, getPodSpecWarnings } from '../validation/warnings.ts'
 import { setPodDefaults } from './defaults.ts'
 import { diffPodSpecs } from './pod-diff.ts'
@@ -16,6 +23,13 @@ const mutableFields =
   '`spec.containers[*].image`,`spec.initContainers[*].image`,`spec.activeDeadlineSeconds`,`spec.tolerations` ' +
   '(only additions to existing tolerations),`spec.terminationGracePeriodSeconds` ' +
   '(allow it to be set to 1 if it was previously negative)'
+
+const GATED_CONDITION = {
+  type: 'PodScheduled',
+  status: 'False',
+  reason: 'SchedulingGated',
+  message: 'Scheduling is blocked due to non-empty scheduling gates',
+}
 
 /** Returns the new spec with its mutable fields reset to their old values. */
 function revertMutableFields(spec: Unstructured, old: Unstructured): Unstructured {
@@ -44,15 +58,13 @@ function validatePodSpecUpdate(spec: Unstructured, old: Unstructured): FieldErro
     )
   )
     throwNotModelled('a toleration that a pod loses')
-  const next = revertMutableFields(spec, old)
-  return isDeepEqual(next, old)
-    ? []
-    : [
-        createForbiddenFieldError(
-          'spec',
-          `pod updates may not change fields other than ${mutableFields}\n${diffPodSpecs(old, next)}`,
-        ),
-      ]
+
+  const errors = validateGatedUpdate(spec, old)
+  const next = revertGatedFields(revertMutableFields(spec, old), old)
+  if (isDeepEqual(next, old)) return errors
+
+  const detail = `pod updates may not change fields other than ${mutableFields}\n${diffPodSpecs(old, next)}`
+  return [...errors, createForbiddenFieldError('spec', detail)]
 }
 
 function assertSupportedStatus({ podIP, podIPs = [], hostIP, hostIPs = [], nominatedNodeName }: Unstructured): void {
@@ -117,6 +129,7 @@ export const pods: ResourceType = {
   getGenerationFields: pod => pod.spec,
   prepareForCreate(pod) {
     pod.status = { phase: 'Pending', qosClass: getQosClass(pod.spec) }
+    if (isGated(pod.spec)) setCondition(pod, GATED_CONDITION, pod.metadata.creationTimestamp)
   },
   prepareForUpdate(pod, old) {
     pod.status = old.status
@@ -130,6 +143,7 @@ export const pods: ResourceType = {
     pod.status.qosClass = old.status.qosClass
   },
   validate: pod => validatePodSpec(pod.spec, 'spec'),
+  validateCreate: pod => validateGatedNodeName(pod.spec),
   warnings: ({ metadata, spec }) => [
     ...getHostnameWarnings(metadata.name, "the Pod's hostname"),
     ...getPodSpecWarnings(spec, 'spec'),

@@ -30,6 +30,8 @@ export interface ResourceType extends ResourceNames {
   /** Resets the fields that an update through `/status` may not change. */
   prepareForStatus?: (object: Unstructured, old: Unstructured) => void
   validate?: (object: Unstructured) => FieldError[]
+  /** Runs after `validate`, only for a new object. */
+  validateCreate?: (object: Unstructured) => FieldError[]
   /** Runs on updates, in addition to `validate`. */
   validateUpdate?: (object: Unstructured, old: Unstructured) => FieldError[]
   validateStatus?: (object: Unstructured, old: Unstructured) => FieldError[]

@@ -10,6 +10,7 @@ import { assertSupportedScheduling } from './affinity.ts'
 import { validateContainers } from './containers.ts'
 import { validateVolumes } from './env-and-volumes.ts'
 import { dnsLabel, dnsSubdomain } from './names.ts'
+import { validateSchedulingGates } from './scheduling-gates.ts'
 import { isValidSelector, isValidToleration } from './selectors-and-tolerations.ts'
 
 const restartPolicies = ['Always', 'OnFailure', 'Never']
@@ -42,5 +43,6 @@ export function validatePodSpec(spec: Unstructured, path: string): FieldError[] 
           ),
         ]
       : []),
+    ...validateSchedulingGates(spec, path),
   ]
 }

@@ -6,6 +6,7 @@ export {
   projectRoot,
   resolveProjectPath,
   REUSABLE_FOLDER_PREFIX,
+  toDisplayPath,
   toRelativeCssUrl,
   toViteFsUrl,
   workingDirectory,

@@ -9,4 +9,6 @@ export {
   readNamespace,
   readPresenter,
   readTranslatedMessages,
+  RETIRED_MESSAGES_FILE,
 } from './src/locales/read.ts'
+export { findRewordedRetiredMessages } from './src/locales/retired-messages.ts'

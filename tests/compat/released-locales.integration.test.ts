@@ -2,10 +2,11 @@
 import { cpSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { stringify } from 'yaml'
-import { readMessages } from '../../packages/client/src/locales/read.ts'
+import { parse, stringify } from 'yaml'
+import { flattenMessages, readMessages, readRetiredMessages } from '../../packages/client/src/locales/read.ts'
+import { hashWording } from '../../packages/client/src/locales/retired-messages.ts'
 import { findMessage } from '../../packages/client/src/locales/translate.ts'
-import { createClone, FIXTURES, readText, removeScenes, runNode } from './upgraded-clone.ts'
+import { createClone, FIXTURES, listReleasesSince, readText, removeScenes, runNode } from './upgraded-clone.ts'
 
 const getWording = (language: string, key: string) => findMessage(readMessages(language), key)
 
@@ -55,6 +56,52 @@ it('replaces missing and outdated labels, in Node and in a bundle that grows onl
     expect(JSON.parse(stdout)).toEqual(['paient', getLabel('parent'), getLabel('heading'), '4 sur 9'])
     expect(stderr).toContain('heading has an outdated placeholder')
   }
+})
+
+function checkArticle(clone: string, language: string) {
+  writeFileSync(join(clone, 'a.md'), `---\nlang: ${language}\n---\n\n# Title\n\n## Section\n\nText.\n`)
+
+  const { status, stdout, stderr } = runNode(clone, 'packages/cli/src/podium.ts', 'check', 'a.md', '--strict')
+  expect(status, stderr).toBe(0)
+  return `${stdout}${stderr}`.split('\n').filter(line => line.includes('no longer shows'))
+}
+
+it('loads retired messages, and reports those that the user reworded', { timeout: 600_000 }, () => {
+  const clone = createClone()
+  const names = ['a', 'b', 'c', 'd', 'e', 'f', 'g']
+  const retired = Object.fromEntries(names.map(name => [`old.${name}`, ['Ours', 'Ours, later'].map(hashWording)]))
+  const writeYaml = (file: string, value: object) => writeFileSync(join(clone, file), stringify(value))
+
+  writeYaml('packages/kubernetes/src/compat/talk/locales/retired-messages.yaml', retired)
+  writeYaml('talk/locales/en.yaml', { old: { a: 'Ours', b: 'Ours, later', c: 'Mine', d: null, own: 'My scene' } })
+  writeYaml('packages/client/src/locales/de.yaml', { old: Object.fromEntries(names.map(name => [name, 'Meins'])) })
+
+  expect(checkArticle(clone, 'en')).toEqual([
+    'talk/locales/en.yaml:4: note: Podium no longer shows old.c. Move your wording to a current message, or delete it',
+  ])
+  expect(checkArticle(clone, 'de')).toEqual([expect.stringMatching(/locales\/de.yaml:2: note: .* old.a and 6 more/)])
+})
+
+it('ignores a translated message whose key has become a group', () => {
+  const clone = createClone()
+  writeFileSync(join(clone, 'packages/client/src/locales/de.yaml'), stringify({ slide: { footer: 'Fußzeile' } }))
+  writeFileSync(
+    join(clone, 'page.ts'),
+    `import { getMessages } from './packages/client/src/locales/messages.ts'
+console.log(getMessages('slide.footer', 'de').has('step'))`,
+  )
+
+  expect(runNode(clone, '--import', './scripts/typescript.js', 'page.ts').stdout.trim()).toBe('true')
+})
+
+it('has the released wordings of each retired message', () => {
+  const retired = readRetiredMessages()
+  const files = listReleasesSince('0.9.0').flatMap(release => [`${release}/src`, `${release}/talk`])
+  const released = files.flatMap(folder =>
+    Object.entries(flattenMessages(parse(readText(FIXTURES, folder, 'locales/en.yaml')))),
+  )
+
+  expect(released.filter(([key, text]) => retired.get(key)?.includes(hashWording(text)) === false)).toEqual([])
 })
 
 it('records the placeholders that a new wording drops', () => {

@@ -8,7 +8,7 @@ import { findComponentFile } from '../../packages/cli/src/component-files.ts'
 import { compileArticle } from '../../packages/cli/src/deck/compile.ts'
 import { readProps } from '../../packages/cli/src/deck/tags/read-props.ts'
 import { createProject } from '../../packages/cli/test/run-podium.ts'
-import { flattenMessages, readMessages } from '../../packages/client/src/locales/read.ts'
+import { flattenMessages, readMessages, readRetiredMessages } from '../../packages/client/src/locales/read.ts'
 import { createTranslator } from '../../packages/client/src/locales/translate.ts'
 import { sampleCases } from '../../packages/compiler/test/sweep.ts'
 import { drawScene } from '../../packages/components/src/draw-scene.ts'
@@ -50,7 +50,8 @@ const releasedMessages = listReleasesSince('0.9.0').map((release): Record<string
 /** Creates a translator for a catalogue that has the released messages. */
 function createReleasedTranslator(messages: Record<string, string>) {
   const catalog = new Document(readMessages('en'))
-  for (const [key, message] of Object.entries(messages)) catalog.setIn(key.split('.'), message)
+  const retired = readRetiredMessages()
+  for (const [key, message] of Object.entries(messages)) if (!retired.has(key)) catalog.setIn(key.split('.'), message)
   return createTranslator('en', catalog.toJS())
 }
 
@@ -139,10 +140,13 @@ it('accepts the released tags on a custom slide without a warning', async () => 
   expect(problems.filter(({ severity }) => severity !== 'notice')).toEqual([])
 })
 
-it('has every released locale key', () => {
+it('has every released locale key, or lists it as retired', () => {
   const current = flattenMessages(readMessages('en'))
+  const retired = readRetiredMessages()
+
+  expect([...retired.keys()].filter(key => key in current)).toEqual([])
   expect(
-    releasedMessages.flatMap(Object.keys).filter(key => !(key in current)),
-    'A new key loses the user’s translation. Remove a key from the fixture only if its text is no longer shown',
+    releasedMessages.flatMap(Object.keys).filter(key => !(key in current) && !retired.has(key)),
+    'A new key loses the user’s translation. If the text is no longer shown, run "npm run locales"',
   ).toEqual([])
 })

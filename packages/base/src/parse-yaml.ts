@@ -1,8 +1,7 @@
 import type { Document, YAMLError } from 'yaml'
-import { relative, sep } from 'node:path'
 import { LineCounter, parseAllDocuments, visit } from 'yaml'
 import { getErrorCode, UserError } from './errors.ts'
-import { isWithin, workingDirectory } from './paths.ts'
+import { toDisplayPath } from './paths.ts'
 
 interface YamlProblem {
   offset: number
@@ -21,10 +20,8 @@ const ERROR_CODE = 'ERR_INVALID_YAML'
 /** By its code: an error from Vite's module runner has another class. */
 export const isYamlError = (error: unknown): boolean => getErrorCode(error) === ERROR_CODE
 
-/** The message names the file relative to the working directory, if it is in there. */
 export function createYamlError(path: string, line: number, message: string): UserError {
-  const file = isWithin(workingDirectory, path) ? relative(workingDirectory, path).replaceAll(sep, '/') : path
-  return Object.assign(new UserError(`${file}:${line}: ${message}`), { code: ERROR_CODE })
+  return Object.assign(new UserError(`${toDisplayPath(path)}:${line}: ${message}`), { code: ERROR_CODE })
 }
 
 function findProblem(document: Document): YamlProblem | undefined {

@@ -35,6 +35,11 @@ export function isWithin(folder: string, file: string, { relative, isAbsolute }:
   return !/^\.\.(?:[\\/]|$)/.test(relativePath) && !isAbsolute(relativePath)
 }
 
+/** Names a file in a message: relative to the working directory, if it is in there. */
+export function toDisplayPath(file: string): string {
+  return isWithin(workingDirectory, file) ? path.relative(workingDirectory, file).replaceAll(path.sep, '/') : file
+}
+
 /**
  * An addon's path for a deck's headmatter. It is relative to the parent of the deck's folder and contains a slash,
  * because Slidev treats a bare name as a package.

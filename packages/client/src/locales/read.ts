@@ -10,12 +10,14 @@ import { applyDefaults } from './apply-defaults.ts'
 
 const DEFAULT_FOLDERS = content.defaultLocales ? [content.defaultLocales] : []
 export const RETIRED_FILE = 'retired-placeholders.yaml'
+export const RETIRED_MESSAGES_FILE = 'retired-messages.yaml'
+const UI_FOLDER = 'packages/client/src/locales'
 
 /** Later folders override earlier ones. Earlier releases told users to add their files to `locales` or `src/locales`. */
 export const LOCALE_FOLDERS: readonly string[] = [
   ...DEFAULT_FOLDERS,
   'locales',
-  'packages/client/src/locales',
+  UI_FOLDER,
   'src/locales',
   ...(content.locales ? [content.locales] : []),
 ]
@@ -62,7 +64,7 @@ export function readMessages(language: Language): Messages {
   if (cached?.files.length === files.length && files.every((file, index) => file === cached.files[index]))
     return cached.messages
 
-  const defaults = readFiles(names, DEFAULT_FOLDERS).reduce(merge, {})
+  const defaults = [...readFiles(['en.yaml'], [UI_FOLDER]), ...readFiles(names, DEFAULT_FOLDERS)].reduce(merge, {})
   const messages = applyDefaults(files.reduce(merge, {}), defaults, readRetiredPlaceholders())
   mergedMessages.set(language, { files, messages })
   return messages
@@ -77,6 +79,11 @@ export function readRetiredPlaceholders(): RetiredPlaceholders {
   return Object.assign({}, ...readFiles([RETIRED_FILE], DEFAULT_FOLDERS))
 }
 
+/** Maps the dotted key of each message that is no longer shown to the hashes of its released wordings. */
+export function readRetiredMessages(): Map<string, string[]> {
+  return new Map(Object.entries(Object.assign({}, ...readFiles([RETIRED_MESSAGES_FILE], DEFAULT_FOLDERS))))
+}
+
 /** Reads the messages under a dotted namespace, by their dotted keys within it. */
 export function readNamespace(namespace: string, language: Language): Record<string, string> {
   let messages: Messages | string | undefined = readMessages(language)
@@ -88,7 +95,7 @@ export function flattenMessages(messages: Messages, prefix = ''): Record<string,
   return Object.fromEntries(
     Object.entries(messages).flatMap(([name, value]) =>
       typeof value === 'object'
-        ? Object.entries(flattenMessages(value, `${prefix}${name}.`))
+        ? Object.entries(flattenMessages(value ?? {}, `${prefix}${name}.`))
         : [[prefix + name, String(value)]],
     ),
   )
@@ -100,7 +107,7 @@ export function readPresenter(language: Language): Record<string, Record<string,
   return (cues[language] ?? cues.en ?? {}) as Record<string, Record<string, string>>
 }
 
-function listFileNames(language: Language): string[] {
+export function listFileNames(language: Language): string[] {
   return [...new Set([language.split('-')[0], language])].map(name => `${name}.yaml`)
 }
 
@@ -136,7 +143,7 @@ function parseCatalog(path: string, text: string): Messages {
   return messages
 }
 
-function readYaml(path: string): Messages {
+export function readYaml(path: string): Messages {
   const text = readFileSync(path, 'utf8')
   const cached = parsedFiles.get(path)
   if (cached?.text === text) return cached.messages

@@ -26,6 +26,7 @@ export default {
         'bench/*.bench.ts',
         'tests/full/kill-at-phase.js',
         'talk/{scenes/*,scenes/compat/*,components/render-static,components/illustrations/*}.ts',
+        'talk/components/illustrations/node-jars/compat/*.ts',
         'tests/{compat/inspect-captions,compat/inspect-scenes,compat/inspect-slides,e2e/build-site}.ts',
         'tests/talk/print-build-inputs.ts',
       ],

@@ -38,6 +38,8 @@ export {
   moveParts,
   showBetween,
 } from '#scenes/illustration'
+export { DEFAULT_POD_COLOUR, drawBlockPod, drawJar, layOutJars } from '#scenes/jars'
+export type { Jar, JarLayout, JarPart, JarPod, PodColour } from '#scenes/jars'
 export {
   apiServerFill,
   createCross,

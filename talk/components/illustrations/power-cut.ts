@@ -1,19 +1,18 @@
-import type { Box, IllustrationFrame, Language, Shape } from '#kubernetes/drawing'
+import type { IllustrationFrame, Language, Shape } from '#kubernetes/drawing'
 import {
   createPart,
   createPath,
-  createRect,
   createText,
   defineIllustration,
   getColour,
   getMessages,
-  HIGHLIGHT,
   ink,
   red,
 } from '#kubernetes/drawing'
+import { drawClue } from './clue.ts'
 import { facts } from './five-checks.ts'
 import { chosen, shop } from './node-jars/story.ts'
-import { drawLines, drawMachine, drawPod, middle } from './shapes.ts'
+import { drawMachine, drawPod, middle } from './shapes.ts'
 
 /** `clock` is the middle of the time's baseline, and `clues` the first of two boxes. */
 const LANDSCAPE_LAYOUT = { node: { x: 40, y: 96 }, clock: { x: 660, y: 140 }, clues: { x: 470, y: 172, w: 380 } }
@@ -32,14 +31,6 @@ function drawHeartbeats(x: number, y: number, isLost: boolean): Shape[] {
   if (!isLost) return [line]
 
   return [line, createPath(`M${x + beats * BEAT_WIDTH} ${y}H${x + NODE.w}`, { stroke: red, width: 4 })]
-}
-
-function drawClue({ x, y, w, h }: Box, name: string, text: string): Shape[] {
-  return [
-    createRect(x, y, w, h, { r: 8, fill: HIGHLIGHT.fill }),
-    createText(x + 16, y + 33, name, { size: 22, weight: 750, fill: HIGHLIGHT.text }),
-    ...drawLines(x + 16, y + 66, text, { size: 24, weight: 560, fill: HIGHLIGHT.text }),
-  ]
 }
 
 /** Pod B on its node just before 3:07, and then the power cut, with the talk's two clues. */

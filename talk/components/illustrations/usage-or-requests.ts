@@ -1,20 +1,31 @@
-import type { IllustrationFrame, Language, Shape } from '#kubernetes/drawing'
+import type {
+  IllustrationFrame,
+  IllustrationPart,
+  Jar,
+  JarLayout,
+  JarPod,
+  Language,
+  MessageFormatter,
+  Shape,
+} from '#kubernetes/drawing'
 import {
-  createCross,
   createPart,
   createPath,
-  createRect,
   createText,
   defineIllustration,
+  drawJar,
   faint,
   getColour,
   getMessages,
   ink,
+  layOutJars,
   moveParts,
   round,
 } from '#kubernetes/drawing'
-import { DASH, drawTickBadge } from './component-shapes.ts'
-import { drawMachine, drawPod, middle } from './shapes.ts'
+import { createPod, drawJars } from './node-jars/jar-parts.ts'
+import { drawPod, middle } from './shapes.ts'
+
+type ExampleNode = (typeof NODES)[number]
 
 /** The usage is an example. */
 const NODES = [
@@ -22,113 +33,91 @@ const NODES = [
   { name: 'node-3', cpu: 2, requested: 2, usage: 0 },
 ]
 const POD_CPU = 2
-const JAR = { w: 168, pitch: 208, floor: 348, cpuHeight: 67 }
-const REQUESTS_LEFT = 482
+/** Both halves are drawn here, and the second is moved. */
+const AREA = { x: -10, y: 58, w: 410, h: 328 }
+const REQUESTS_OFFSET = { landscape: [478, 0], portrait: [0, 364] } as const
+const WAVE_COUNT = 6
 
-const getTop = (cpu: number) => JAR.floor - cpu * JAR.cpuHeight
+function createEmptyJar(t: MessageFormatter, { name, cpu }: ExampleNode): Jar {
+  const text = t('cpus', { count: cpu })
+  return { id: name, name: `${name} · ${text}`, capacity: { resource: 'cpu', amount: cpu, text }, pods: [] }
+}
+
+function createRequestedJar(t: MessageFormatter, node: ExampleNode): Jar {
+  const { cpu, requested: amount } = node
+  const detail = t('cpus', { count: amount })
+  const others: JarPod = { id: 'others', texts: [t('requested')], detail, amount, state: 'other' }
+  const texts = [t('free', { count: cpu - amount })]
+
+  return { ...createEmptyJar(t, node), pods: [others], highlightsFree: true, verdict: { kind: 'leading', texts } }
+}
+
+function createTrialJar(t: MessageFormatter, node: ExampleNode): Jar {
+  const jar = createRequestedJar(t, node)
+  if (node.requested + POD_CPU > node.cpu) {
+    const pods = [...jar.pods, { ...createPod('B', POD_CPU, 'refused'), isToScale: true }]
+    return { ...jar, pods, verdict: { kind: 'failed', texts: ['Insufficient cpu'] } }
+  }
+
+  const pods = [...jar.pods, createPod('B', POD_CPU, 'trial')]
+  return { ...jar, pods, verdict: { kind: 'passed', texts: [t('fits')] } }
+}
+
+/** Usage is a level, because it isn't counted in requests. */
+function drawUsage(t: MessageFormatter, node: ExampleNode, layout: JarLayout): Shape[] {
+  const { usage } = node
+  const { x, y, w, h } = layout.places.get(node.name)!.box
+  const wave = round(w / WAVE_COUNT)
+  const surface = `q${wave / 2} -9 ${wave} 0${`t${wave} 0`.repeat(WAVE_COUNT - 1)}`
+  const water = createPath(`M${x} ${round(y + h * (1 - usage))}${surface}V${y + h}H${x}z`, {
+    fill: getColour('kubectl'),
+  })
+
+  const baseline = round(y + h - (h * (usage || 1)) / 2)
+  const style = { ...middle, fill: usage ? getColour('kubectl', 'on') : ink }
+  const outline = drawJar(createEmptyJar(t, node), layout).filter(({ role }) => role !== 'free')
+
+  return [
+    ...(usage ? [water] : []),
+    createText(x + w / 2, baseline, t('percent', { value: usage * 100 }), { ...style, size: 46, weight: 750 }),
+    createText(x + w / 2, baseline + 32, t('used'), { ...style, size: 22 }),
+    ...outline.flatMap(({ shapes }) => shapes),
+  ]
+}
+
+function drawWaitingPod(t: MessageFormatter): IllustrationPart {
+  const style = { ...middle, size: 26, weight: 680, fill: getColour('kubelet') }
+  const request = createText(190, 304, t('pod-request', { count: POD_CPU }), style)
+
+  return createPart('pod', [drawPod(190, 176, 84, 'B', 'coming'), request])
+}
 
 /** A busy node that has room next to an idle one that is full: the scheduler counts requests, not usage. */
 export function drawUsageOrRequests(language: Language, isPortrait = false): IllustrationFrame[] {
   const t = getMessages('illustrations.usage-or-requests', language)
-  const hue = getColour('kube-scheduler')
-  const mapNodes = (left: number, draw: (node: (typeof NODES)[number], x: number, centre: number) => Shape[]) =>
-    NODES.map((node, at) => draw(node, left + at * JAR.pitch, left + at * JAR.pitch + JAR.w / 2))
-  const drawJars = (left: number) =>
-    mapNodes(left, ({ name, cpu }, x, centre) => [
-      ...drawMachine(x, getTop(cpu), JAR.w, cpu * JAR.cpuHeight, { width: 3.5 }),
-      createPath(Array.from({ length: cpu }, (_, at) => `M${x} ${getTop(at + 1) + 1}h10`).join(''), {
-        stroke: ink,
-        width: 2,
-      }),
-      createText(centre, JAR.floor + 27, `${name} · ${t('cpus', { count: cpu })}`, {
-        ...middle,
-        size: 20,
-        weight: 600,
-      }),
-    ])
+  const requested = NODES.map(node => createRequestedJar(t, node))
+  const tried = NODES.map(node => createTrialJar(t, node))
+  const layout = layOutJars([requested, tried], AREA)
+
   const usage = createPart('usage', [
-    createText(0, 50, t('usage'), { size: 25, weight: 680 }),
-    ...mapNodes(2, ({ cpu, usage }, x, centre) => {
-      const colour = usage ? getColour('kubectl', 'on') : ink
-      const baseline = round(getTop(cpu * (usage || 1)) / 2 + JAR.floor / 2)
-      const waves = `M${x} ${round(getTop(cpu * usage))}q14 -9 28 0t28 0t28 0t28 0t28 0t28 0V${JAR.floor}H${x}z`
-      return [
-        ...(usage ? [createPath(waves, { fill: getColour('kubectl') })] : []),
-        createText(centre, baseline, t('percent', { value: usage * 100 }), {
-          ...middle,
-          size: 46,
-          weight: 750,
-          fill: colour,
-        }),
-        createText(centre, baseline + 32, t('used'), { ...middle, size: 22, fill: colour }),
-      ]
-    }),
-    ...drawJars(2),
+    createText(4, 50, t('usage'), { size: 25, weight: 680 }),
+    ...NODES.map(node => drawUsage(t, node, layout)),
     isPortrait ? [] : createPath('M432 28V378', { stroke: faint, width: 1.5 }),
   ])
-  const pod = createPart('pod', [
-    drawPod(668, 176, 84, 'B', 'coming'),
-    createText(668, 304, t('pod-request', { count: POD_CPU }), {
-      ...middle,
-      size: 26,
-      weight: 680,
-      fill: getColour('kubelet'),
-    }),
+  const heading = createPart('requests', [
+    createText(4, 50, t('requests'), { size: 25, weight: 680, fill: getColour('kube-scheduler') }),
   ])
-  const requests = [
-    createPart(
-      'requested',
-      mapNodes(REQUESTS_LEFT, ({ requested }, x, centre) => [
-        createRect(x, getTop(requested), JAR.w, requested * JAR.cpuHeight, { r: 0, fill: faint }),
-        createText(centre, getTop(requested / 2) - 2, t('cpus', { count: requested }), {
-          ...middle,
-          size: 25,
-          weight: 700,
-        }),
-        createText(centre, getTop(requested / 2) + 25, t('requested'), { ...middle, size: 22 }),
-      ]),
-      { comes: { from: 'translateY(-90px)' }, turn: 1 },
-    ),
-    createPart('requests', [
-      createText(REQUESTS_LEFT - 2, 50, t('requests'), { size: 25, weight: 680, fill: hue }),
-      ...drawJars(REQUESTS_LEFT),
-    ]),
-  ]
-  const free = createPart(
-    'free',
-    mapNodes(REQUESTS_LEFT, ({ cpu, requested }, _, centre) => [
-      createText(centre, getTop(3) + 10, t('free', { count: cpu - requested }), {
-        ...middle,
-        size: 31,
-        weight: 750,
-        fill: hue,
-      }),
-    ]),
-    { turn: 2 },
-  )
-  const trials = createPart(
-    'trials',
-    mapNodes(REQUESTS_LEFT, ({ cpu, requested }, x, centre) => {
-      const fits = requested + POD_CPU <= cpu
-      const [owner, top] = [fits ? 'kube-scheduler' : 'failure', getTop(requested + POD_CPU)] as const
-      const colour = getColour(owner)
-      const style = { fill: getColour(owner, 'soft'), stroke: colour, width: 2.5, dash: DASH }
-      return [
-        createRect(x + 6, top + 1, JAR.w - 12, POD_CPU * JAR.cpuHeight - 6, style),
-        ...drawPod(centre, top + 52, 35, 'B', 'coming'),
-        createText(centre, top + 116, fits ? t('fits') : 'Insufficient cpu', {
-          ...middle,
-          size: 19,
-          weight: isPortrait ? 450 : 680,
-          fill: colour,
-        }),
-        ...(fits ? drawTickBadge([x + JAR.w - 9, top + 3], owner) : createCross(x + JAR.w - 9, top + 3, 16)),
-      ]
-    }),
-    { comes: { from: 'translateY(-50px)' } },
-  )
-  return [[pod], [...requests, free], [...requests, trials]].map((parts, step) => ({
-    parts: [usage, ...moveParts(parts, isPortrait ? [2 - REQUESTS_LEFT, 368] : [0, 0])],
+
+  const offset = REQUESTS_OFFSET[isPortrait ? 'portrait' : 'landscape']
+  const drop = { from: `translate(${offset[0]}px, -80px)` }
+  const counting = drawJars(requested, layout, ({ role }) => {
+    if (role === 'pod') return { comes: drop, turn: 1 }
+    return role === 'free' || role === 'verdict' ? { turn: 2 } : undefined
+  })
+  const trying = drawJars(tried, layout, () => ({ comes: drop }))
+
+  return [[drawWaitingPod(t)], [heading, ...counting], [heading, ...trying]].map((parts, step) => ({
+    parts: [usage, ...moveParts(parts, offset)],
     altText: t(step ? 'descriptions.requests' : 'descriptions.usage'),
   }))
 }

@@ -158,6 +158,7 @@ export const RELEASED_IMPORTS: Readonly<Record<string, string | readonly string[
 
   // 0.13.0
   'talk/components/illustrations/cncf-landscape.ts': 'talk/components/illustrations/landscape-layers.ts',
+  'talk/components/illustrations/node-jars/': 'talk/components/illustrations/node-jars/compat/',
 
   // Git follows directory renames, so a merge can move a user's scene without updating its relative imports.
   'talk/model/': 'model/',

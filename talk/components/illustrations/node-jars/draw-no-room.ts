@@ -1,72 +1,194 @@
-import type { IllustrationFrame, Language } from '#kubernetes/drawing'
-import { createCross, createPart, createText, edge, getColour, paper, red, splitInTwoLines } from '#kubernetes/drawing'
-import { drawLines, middle } from '../shapes.ts'
-import { createEveningParts } from './evening-parts.ts'
-import { asks, jars, shop } from './story.ts'
-import { mine, onMine, refused, scheduler } from './styles.ts'
+import type {
+  Box,
+  IllustrationFrame,
+  IllustrationOverlay,
+  IllustrationPart,
+  Jar,
+  JarLayout,
+  JarPod,
+  Language,
+  MessageFormatter,
+  Shape,
+} from '#kubernetes/drawing'
+import {
+  createLabel,
+  createPart,
+  createPath,
+  drawBlockPod,
+  drawJar,
+  getColour,
+  getMessages,
+  ink,
+  paper,
+  red,
+  showBetween,
+} from '#kubernetes/drawing'
+import { drawSpareCpusClue } from '../clue.ts'
+import { drawRoute } from '../component-shapes.ts'
+import { drawBold, middle } from '../shapes.ts'
+import { createAddedJar, createEveningJars, createShopPod } from './evening-jars.ts'
+import { drawJars, layOutStory } from './jar-parts.ts'
+import { asks, chosen, jars, shop } from './story.ts'
+
+interface Story {
+  t: MessageFormatter
+  layout: JarLayout
+  isPortrait: boolean
+  /** The new shop's block in the added node, which is also where it waits. */
+  home: Box
+}
+
+/** The order in which the second step plays. */
+const TURNS = { trial: 1, count: 2, verdicts: 3, pending: 4 }
+const OLD_SHOP_CPUS = 2
+const FREE_CPUS = jars.find(({ name }) => name === chosen)!.cpu - OLD_SHOP_CPUS - asks
+const EVENT = ['FailedScheduling:', 'Insufficient cpu']
+const CLUE = { w: 340, h: 86, gap: 52 }
+
+function findPodBox(jar: Jar, id: string, layout: JarLayout): Box {
+  return drawJar(jar, layout).find(({ pod }) => pod?.id === id)!.box
+}
+
+/** No node takes the pod. The one with the most room shows by how much it misses. */
+function rejectPod(t: MessageFormatter, jar: Jar, pod: JarPod): Jar {
+  if (jar.id === chosen) return { ...jar, pods: [...jar.pods, pod] }
+
+  const reason = t(jar.lids?.length ? 'verdicts.taint' : 'verdicts.full')
+  return { ...jar, isDimmed: true, verdict: { kind: 'failed', texts: [reason] } }
+}
+
+function drawBracket(x: number, top: number, bottom: number, text: string, colour: string): Shape[] {
+  return [
+    createPath(`M${x} ${top + 2}h10V${bottom - 2}h-10`, { stroke: colour, width: 3 }),
+    createLabel(x + 20, (top + bottom) / 2 + 9, text, { size: 26, weight: 700, fill: colour }),
+  ]
+}
+
+/** A copy of the pod drops into B's node, and its CPUs are counted up to the rim and beyond. */
+function drawTrial({ t, layout, home }: Story, pod: JarPod, box: Box): IllustrationPart[] {
+  const { x, y, w, h } = box
+  const jar = layout.places.get(chosen)!.box
+  const right = jar.x + jar.w + 8
+  const getLevel = (cpus: number) => y + h - (cpus * h) / shop.asks
+  const rim = getLevel(FREE_CPUS)
+
+  const block = drawBlockPod(box, pod, true).filter(shape => shape.is !== 'text')
+  const numbers = Array.from({ length: shop.asks }, (_, index) =>
+    drawBold(x + w * 0.62, getLevel(index + 0.5), String(index + 1), 24, index < FREE_CPUS ? ink : red),
+  )
+  const brackets = [
+    createPath(`M${jar.x - 6} ${rim}H${right - 2}`, { stroke: red, width: 3 }),
+    drawBracket(right, rim, y + h, t('free-cpus', { count: FREE_CPUS }), ink),
+    drawBracket(right, y, rim, t('too-many', { count: shop.asks - FREE_CPUS }), red),
+  ]
+
+  return [
+    createPart('trial', block, { comes: { from: `translate(${home.x - x}px, ${-y}px)` }, turn: TURNS.trial }),
+    createPart('count', [...numbers, ...brackets], { comes: 'up', turn: TURNS.count }),
+  ]
+}
+
+function drawPendingPod({ t, layout, home }: Story, pod: JarPod, nameBaseline: number): IllustrationPart[] {
+  const { column } = layout.places.get(shop.node)!
+  const centre = home.x + home.w / 2
+  const request = t('new-shop').split('\n').slice(1).join(' ')
+
+  const status = createLabel(centre, nameBaseline, 'Pending', { ...middle, size: 22, weight: 700, fill: red })
+  const event = EVENT.map((line, row) =>
+    createLabel(column.x + column.w, 40 + row * 26, line, { anchor: 'end', size: 21, weight: 650, fill: red }),
+  )
+
+  return [
+    createPart('request', drawBold(centre, home.y - 20, request, 24)),
+    createPart('waiting', drawBlockPod(home, pod, true), { turn: TURNS.verdicts }),
+    createPart('pending', [status], { turn: TURNS.pending }),
+    createPart('event', event, { typed: true, turn: TURNS.pending }),
+  ]
+}
+
+/** Covers the Pending pod until every node has refused it. */
+function drawUndecidedPod({ home }: Story, pod: JarPod): IllustrationOverlay {
+  const colour = { solid: ink, tint: paper, on: paper }
+  const block = drawBlockPod(home, { ...pod, state: 'trial', colour }, true)
+
+  return showBetween(0, TURNS.pending, createPart('undecided', block))
+}
+
+/** Points at the added node's spare CPUs. */
+function drawSecondClue({ layout, isPortrait }: Story, language: Language): IllustrationPart {
+  const { x, y, w } = layout.places.get(shop.node)!.box
+  const colour = getColour('kube-scheduler')
+
+  const above = { ...CLUE, x: x + w - CLUE.w, y: y - CLUE.gap - CLUE.h }
+  const beside = { ...CLUE, x: x - CLUE.gap - CLUE.w, y: y - 10 }
+  const arrow = isPortrait
+    ? drawRoute(
+        [
+          [x + w / 2, y - CLUE.gap],
+          [x + w / 2, y - 6],
+        ],
+        colour,
+        { width: 5 },
+      )
+    : drawRoute(
+        [
+          [x - CLUE.gap, y + 33],
+          [x - 8, y + 33],
+        ],
+        colour,
+        { width: 5 },
+      )
+
+  const clue = drawSpareCpusClue(isPortrait ? above : beside, language)
+  return createPart('clue', [arrow, clue], { comes: { from: 'translateX(-60px)' }, turn: 2 })
+}
 
 /** The new shop is unschedulable, a node is added, and the old shop is removed. */
 export function drawNoRoom(language: Language, isPortrait = false): IllustrationFrame[] {
-  const {
-    t,
-    block,
-    ours,
-    jar,
-    added,
-    moved,
-    at,
-    getLeft: leftOf,
-    w,
-  } = createEveningParts(language, 300, 35, isPortrait)
-  const nodes = jars.map((_, nth) => jar(nth))
-  const b = (from: number) => createPart('pod-B', [block(1, 2, asks, mine, 'B', onMine)], { at: [0, (2 - from) * 35] })
-  const old = createPart('old', [block(1, 0, 2, { fill: edge }, t('old-shop'), paper)])
-  const spare = createPart(
-    'spare',
-    [
-      block(
-        at,
-        shop.asks,
-        shop.cpu - shop.asks,
-        { fill: getColour('kube-scheduler', 'soft') },
-        t('free-cpus', { count: shop.cpu - shop.asks }),
-        scheduler,
-        25,
-      ),
-    ],
-    { turn: 1 },
-  )
+  const t = getMessages('illustrations.node-jars', language)
+  const dimOthers = (jar: Jar): Jar => ({ ...jar, isDimmed: jar.id !== chosen })
+  const refusedPod: JarPod = {
+    ...createShopPod('refused', t('new-shop'), shop.asks),
+    state: 'refused',
+    isToScale: true,
+  }
+
+  const shared = createEveningJars(t, [createShopPod('old-shop', t('old-shop'), OLD_SHOP_CPUS)])
+  const rejected = shared.map(jar => rejectPod(t, jar, refusedPod))
+  const added: Jar = { ...createAddedJar(t), verdict: { kind: 'passed', texts: [t('verdicts.fits')] } }
+  const extended = [...shared.map(dimOthers), added]
+  const alone = [...createEveningJars(t).map(dimOthers), { ...createAddedJar(t), highlightsFree: true }]
+
+  // Without the second step, because the refused pod can stick out into the space above the jars.
+  const layout = layOutStory([shared, extended, alone], isPortrait)
+  const story = { t, layout, isPortrait, home: findPodBox(added, 'new-shop', layout) }
+  const findChosen = (step: Jar[]) => step.find(({ id }) => id === chosen)!
+
+  // B is drawn on the floor and raised, so that it sinks when the old shop leaves.
+  const lowB = drawJar(findChosen(alone), layout).find(({ pod }) => pod?.id === 'B')!
+  const lift = findPodBox(findChosen(shared), 'B', layout).y - lowB.box.y
+  const raiseB = (part: IllustrationPart) =>
+    part.id === lowB.id ? createPart(part.id, lowB.shapes, { at: [0, lift] }) : part
+
+  const { box } = layout.places.get(shop.node)!
+  const refusal = [
+    ...drawJars(
+      rejected.map(jar => (jar.id === chosen ? findChosen(shared) : jar)),
+      layout,
+      () => ({ turn: TURNS.verdicts }),
+    ),
+    ...drawPendingPod(story, refusedPod, box.y + box.h + 25),
+    ...drawTrial(story, refusedPod, findPodBox(findChosen(rejected), refusedPod.id, layout)),
+  ]
+  const arrival = drawJars(extended, layout, ({ role }) => {
+    if (role === 'walls') return { comes: 'up' }
+    return role === 'pod' ? undefined : { turn: role === 'verdict' ? 2 : 1 }
+  })
+
   return [
-    { parts: [...nodes, ...ours, old, b(2)] },
-    {
-      parts: [
-        ...nodes,
-        ...ours,
-        old,
-        b(2),
-        createPart('shop', [
-          block(at, 0, shop.asks, refused, t('new-shop').split('\n'), red),
-          ...createCross(leftOf(at) + w - 6, 300 - shop.asks * 35 + 6, 15),
-        ]),
-        createPart('pending', [
-          createText(leftOf(at) + w / 2, 328, 'Pending', { ...middle, size: 22, weight: 700, fill: red }),
-        ]),
-        createPart(
-          'refusal',
-          [
-            createText(0, 358, 'FailedScheduling', { size: 20, weight: 750, fill: red }),
-            drawLines(0, 381, isPortrait ? splitInTwoLines(shop.refusal).join('\n') : shop.refusal, {
-              size: 18,
-              weight: 600,
-              fill: red,
-            }),
-          ],
-          { typed: true },
-        ),
-      ],
-      isPrinted: true,
-    },
-    { parts: [...nodes, added, ...ours, old, b(2), moved, spare], isPrinted: true },
-    { parts: [...nodes, added, ...ours, b(0), moved, spare], isPrinted: true },
+    { parts: drawJars(shared, layout).map(raiseB) },
+    { parts: refusal.map(raiseB), overlays: [drawUndecidedPod(story, refusedPod)], isPrinted: true },
+    { parts: arrival.map(raiseB), isPrinted: true },
+    { parts: [...drawJars(alone, layout), drawSecondClue(story, language)], isPrinted: true },
   ]
 }

@@ -2,203 +2,203 @@ import type {
   Box,
   IllustrationFrame,
   IllustrationPart,
+  Jar,
+  JarLayout,
+  JarPod,
   Language,
   MessageFormatter,
   NodeInput,
   PodInput,
-  Shape,
 } from '#kubernetes/drawing'
-import type { Paint } from '../component-shapes.ts'
-import type { QuestionJar, QuestionLayout } from './question-layout.ts'
 import {
-  createCross,
-  createLabel,
   createPart,
   createPath,
-  createRect,
-  createText,
-  drawSuccessBadge,
-  edge,
-  faint,
+  DEFAULT_POD_COLOUR,
+  drawBlockPod,
+  drawJar,
+  findBlockingTaint,
+  findFailedFilter,
   getMessages,
   ink,
-  measureText,
-  paper,
-  red,
-  round,
-  served,
+  parseQuantity,
   soft,
+  toMilliValue,
 } from '#kubernetes/drawing'
-import { DASH, drawHexagon, drawPanel, FAILED_PAINT, getTintedPaint, PENDING_PAINT } from '../component-shapes.ts'
-import { drawIcon } from '../icons.ts'
-import { drawBold, drawCentredLines, drawLines, drawMachine, middle } from '../shapes.ts'
-import { FLOOR, layOutQuestion, LID_HEIGHT } from './question-layout.ts'
+import { drawBold, drawCentredLines } from '../shapes.ts'
+import { createJar, createPod, layOutStory } from './jar-parts.ts'
 
-type QuestionContext = QuestionLayout & { t: MessageFormatter; isPortrait: boolean }
+/** One node's jar in the question, and in the answer. */
+interface Candidate {
+  asked: Jar
+  judged: Jar
+}
 
-const INSET = 6
-/** In px per CPU. Below the first, free CPUs share one cell, and below the second, cells have no icon. */
-const MIN_SCALE = { cell: 10, icon: 28 }
+interface Question {
+  t: MessageFormatter
+  candidates: Candidate[]
+  layout: JarLayout
+  pod: JarPod
+}
 
-/** The box of some CPUs in a jar, counted from its floor. */
-function getBlock({ x, w }: QuestionJar, from: number, count: number, scale: number): Box {
+/** Outside a jar, the pod is to scale within these limits. `tilt` is its angle in degrees times its width. */
+const POD = { minHeight: 44, maxHeight: 104, inset: 7, gap: 14, top: 48, tilt: 1200 }
+const NOTE = { halfWidth: 122, height: 60 }
+const LABEL_HEIGHT = { oneLine: 32, twoLines: 56 }
+const NARROW_WIDTH = 150
+const HEADROOM = { step: 10, max: 200 }
+
+const toCpus = (quantity: number | string = 0) => toMilliValue(parseQuantity(quantity)) / 1000
+
+function createCandidate(t: MessageFormatter, node: NodeInput, input: PodInput, pod: JarPod): Candidate {
+  const cpu = toCpus(node.cpu)
+  const promised = toCpus((node.requested ?? node.used)?.cpu)
+  const key = (findBlockingTaint(node, input) ?? findBlockingTaint(node, {}))?.split('/').at(-1)
+  const failedFilter = findFailedFilter(node, input)
+
+  const plain = createJar(t, { name: node.name, cpu, promised })
+  const pods = plain.pods.map(others => ({ ...others, detail: others.amountText }))
+  const jar = { ...plain, pods, lids: key ? [{ texts: [t('taint', { key }), key] }] : [] }
+
+  const isFull = failedFilter === 'cpu' && promised >= cpu
+  const texts = [t(`verdicts.${isFull ? 'full' : (failedFilter ?? 'fits')}`)]
   return {
-    x: x + INSET,
-    y: round(FLOOR - (from + count) * scale - 2),
-    w: w - 2 * INSET,
-    h: round(Math.max(2, count * scale - 3)),
+    asked: jar,
+    judged: failedFilter
+      ? { ...jar, verdict: { kind: 'failed', texts } }
+      : { ...jar, pods: [...pods, { ...pod, state: 'trial' }], verdict: { kind: 'passed', texts } },
   }
 }
 
-function drawFreeCells(jar: QuestionJar, scale: number): Shape[] {
-  const free = jar.cpu - jar.requested
-  const size = scale < MIN_SCALE.cell ? free : 1
+/** The box of the words above a jar in the question. In a narrow column, they take two lines. */
+function getLabelBox(jar: Jar, layout: JarLayout): Box {
+  const { x, w } = layout.places.get(jar.id)!.column
+  const top = Math.min(...drawJar(jar, layout).map(({ box }) => box.y))
+  const h = w < NARROW_WIDTH ? LABEL_HEIGHT.twoLines : LABEL_HEIGHT.oneLine
 
-  return Array.from({ length: free > 0 ? Math.ceil(free / size) : 0 }, (_, index) => {
-    const { x, y, w, h } = getBlock(jar, jar.requested + index * size, Math.min(size, free - index * size), scale)
-    const icon = h >= MIN_SCALE.icon && size === 1 ? [drawIcon('chip', [jar.centre, y + h / 2], 22, edge)] : []
-    return [createRect(x, y, w, h, { r: 5, fill: paper, stroke: edge, width: 1 }), ...icon]
-  }).flat()
+  return { x, y: top - h, w, h }
 }
 
-function drawRequested(jar: QuestionJar, { scale, t }: QuestionContext): Shape[] {
-  if (jar.requested === 0) return []
-
-  const box = getBlock(jar, 0, jar.requested, scale)
-  const y = box.y + box.h / 2
-  const hasTwoLines = box.h >= 56
-
-  return [
-    drawPanel(box, { fill: faint }, 5),
-    ...(hasTwoLines ? drawBold(jar.centre, y - 13, t('cpus', { count: jar.requested })) : []),
-    ...(box.h >= 25 ? drawCentredLines(jar.centre, hasTwoLines ? y + 13 : y, t('requested')) : []),
-  ]
+/** As one part, so that a viewer can choose it. */
+function drawWholeJar(jar: Jar, layout: JarLayout): IllustrationPart {
+  const shapes = drawJar(jar, layout).map(part => part.shapes)
+  return createPart(jar.id, shapes)
 }
 
-function drawJar(jar: QuestionJar, context: QuestionContext, nameColour = ink): IllustrationPart {
-  const { jars, width, scale, t, isPortrait } = context
-  const { x, y, w, h, centre, rim, taint } = jar
-  const areaWidth = width / jars.length - 4
-  const allocatable = t('allocatable', { count: jar.cpu }).replace(': ', isPortrait ? ':\n' : ': ')
-  const lid = [
-    createRect(x - 4, rim, w + 8, LID_HEIGHT - 2, { r: 5, fill: ink }),
-    createLabel(centre, rim + 21, t('taint', { key: taint?.split('/').at(-1) ?? '' }), {
-      ...middle,
-      weight: 700,
-      fill: paper,
-      maxWidth: w,
-    }),
-  ]
+function getPodBox({ layout, pod }: Question, jar: Jar, y: number): Box {
+  const { x, w, h } = layout.places.get(jar.id)!.box
+  const height = ((pod.amount ?? 0) * h) / jar.capacity!.amount - 4
 
-  const shapes = [
-    drawFreeCells(jar, scale),
-    drawRequested(jar, context),
-    drawMachine(x, y - 2, w, h + 2),
-    taint ? lid : [],
-    createLabel(centre, FLOOR + 27, jar.name, {
-      ...middle,
-      size: 22,
-      weight: 700,
-      fill: nameColour,
-      maxWidth: areaWidth,
-    }),
-    drawLines(centre, FLOOR + 52, allocatable, { ...middle, fill: soft }),
-  ]
-  const choice = {
-    x: centre - areaWidth / 2,
-    y: rim - 8,
-    width: areaWidth,
-    height: FLOOR + (isPortrait ? 92 : 67) - rim,
-  }
-  return createPart(jar.name, shapes, { choice })
+  return { x: x + POD.inset, y, w: w - 2 * POD.inset, h: Math.min(POD.maxHeight, Math.max(POD.minHeight, height || 0)) }
 }
 
-/** B, with an icon for each CPU if they fit. */
-function drawPodBlock(box: Box, request: number, paint: Paint): Shape[] {
-  const { x, y, w, h } = box
-  const chipCount = Number.isInteger(request) && h / request >= MIN_SCALE.icon ? request : 0
-  const chips = Array.from({ length: chipCount }, (_, index) =>
-    drawIcon('chip', [x + 22, y + ((index + 0.5) * h) / chipCount], 22, paint.text),
-  )
-  const r = Math.min(29, h / 2 - 3)
-  const pod = drawHexagon(
-    [x + w / 2 + (chipCount && 17), y + h / 2],
-    r,
-    'B',
-    PENDING_PAINT,
-    Math.max(20, Math.round(r)),
+/** The pod waits above the lowest jar that the note on taints leaves free, if there is one. */
+function placeWaitingPod({ candidates, layout }: Question): { below: Jar; tainted?: Jar } {
+  const jars = candidates.map(({ asked }) => asked)
+  const taintedIndex = jars.findIndex(({ lids }) => lids?.length)
+  const byHeight = jars.toSorted((a, b) => getLabelBox(b, layout).y - getLabelBox(a, layout).y)
+  const below = byHeight.find(jar => taintedIndex < 0 || Math.abs(jars.indexOf(jar) - taintedIndex) > 1)
+
+  return below ? { below, tainted: jars[taintedIndex] } : { below: byHeight[0]! }
+}
+
+/** The note is above its jar's neighbours too, and its line passes beside the words above the lid if it can. */
+function drawTaintNote({ t, candidates, layout }: Question, tainted: Jar): { part: IllustrationPart; top: number } {
+  const index = candidates.findIndex(({ asked }) => asked === tainted)
+  const near = candidates.slice(Math.max(0, index - 1), index + 2)
+  const bottom = Math.min(...near.map(({ asked }) => getLabelBox(asked, layout).y))
+
+  const lid = drawJar(tainted, layout).find(({ role }) => role === 'lid')!.box
+  const { column } = layout.places.get(tainted.id)!
+  const width = candidates.length * column.w
+  const centre = Math.min(width - NOTE.halfWidth, Math.max(NOTE.halfWidth, lid.x + lid.w / 2))
+  const pointer = createPath(`M${lid.x + 4} ${bottom - 6}V${lid.y}`, { stroke: ink, width: 2 })
+
+  const text = drawCentredLines(centre, bottom - 34, t('taint-note'))
+  const part = createPart('taint-note', column.w < NARROW_WIDTH ? text : [text, pointer])
+  return { part, top: bottom - NOTE.height }
+}
+
+/** Also returns by how much the picture is too high. */
+function drawQuestion(question: Question): { parts: IllustrationPart[]; excess: number } {
+  const { t, candidates, layout, pod } = question
+  const { below, tainted } = placeWaitingPod(question)
+  const note = tainted && drawTaintNote(question, tainted)
+
+  const box = getPodBox(question, below, POD.top)
+  const heading = drawBold(
+    box.x + box.w / 2,
+    box.y - 20,
+    t('cpus', { count: pod.amount ?? 0 }),
+    24,
+    DEFAULT_POD_COLOUR.solid,
   )
 
-  return [drawPanel(box, paint, 6), ...chips, ...(h >= 32 ? pod : [])]
-}
+  const jars = candidates.flatMap(({ asked }) => {
+    const { column } = layout.places.get(asked.id)!
+    const { x, y, w, h } = getLabelBox(asked, layout)
+    const text = t('allocatable', { count: asked.capacity!.amount })
+    const label = w < NARROW_WIDTH ? text.replace(': ', ':\n') : text
+    const choice = { x: x + 2, y, width: w - 4, height: column.y + column.h - y }
 
-function getBoxAbove(jar: QuestionJar, height: number, gap: number): Box {
-  return { x: jar.x + INSET, y: jar.rim - gap - height, w: jar.w - 2 * INSET, h: height - 3 }
-}
+    return [
+      { ...drawWholeJar(asked, layout), choice },
+      createPart(`allocatable/${asked.id}`, drawCentredLines(x + w / 2, y + h / 2, label, { fill: soft })),
+    ]
+  })
 
-function drawWaitingPod({ podJar, podHeight, request, t }: QuestionContext): IllustrationPart {
-  const box = { ...getBoxAbove(podJar, podHeight, 0), y: 48 }
-  const paint = getTintedPaint('kubelet')
-  return createPart('pod', [
-    drawBold(podJar.centre, 28, t('cpus', { count: request }), 24, paint.text),
-    drawPodBlock(box, request, paint),
-  ])
-}
-
-function drawTaintNote({ note, width, t }: QuestionContext): IllustrationPart[] {
-  if (!note) return []
-
-  const { jar, bottom } = note
-  const x = Math.min(width - 122, Math.max(122, jar.centre))
-  const pointer = createPath(`M${jar.centre} ${bottom - 22}V${jar.rim}`, { stroke: ink, width: 2 })
-  return [createPart('taint-note', [drawCentredLines(x, bottom - 52, t('taint-note')), pointer])]
+  const parts = [...jars, createPart('pod', [heading, drawBlockPod(box, pod, true)]), ...(note ? [note.part] : [])]
+  return { parts, excess: Math.max(box.y + box.h - getLabelBox(below, layout).y, -(note?.top ?? 0)) }
 }
 
 /** B drops onto a jar, and sinks in or tips over. */
-function drawTrial(jar: QuestionJar, index: number, context: QuestionContext): IllustrationPart[] {
-  const { scale, request, podHeight, t } = context
-  const { failedFilter } = jar
-  const box = failedFilter ? getBoxAbove(jar, podHeight, 12) : getBlock(jar, jar.requested, request, scale)
-  const paint = failedFilter ? FAILED_PAINT : { ...getTintedPaint('kubelet'), dash: DASH }
+function drawTrial(question: Question, jar: Jar, index: number): { parts: IllustrationPart[]; excess: number } {
+  const { layout, pod } = question
+  const drawn = drawJar(jar, layout)
+  const verdict = drawn.find(({ role }) => role === 'verdict')!
+  const inside = drawn.find(part => part.pod?.id === pod.id)
 
-  const isFull = failedFilter === 'cpu' && jar.requested >= jar.cpu
-  const text = t(`verdicts.${isFull ? 'full' : (failedFilter ?? 'fits')}`)
-  const left = round(jar.centre - (measureText(text, 23, 750) + 32) / 2)
-  const y = failedFilter ? box.y - 30 : jar.rim - 21
-  const verdict = [
-    (failedFilter ? createCross : drawSuccessBadge)(left + 13, y, 14),
-    createText(left + 32, y + 8, text, { size: 23, weight: 750, fill: failedFilter ? red : served }),
-  ]
+  const { h } = getPodBox(question, jar, 0)
+  const lift = inside ? 0 : h + 2 * POD.gap
+  const box = inside?.box ?? getPodBox(question, jar, verdict.box.y + verdict.box.h - POD.gap - h)
+  const block = inside?.shapes ?? drawBlockPod(box, { ...pod, state: 'refused' }, true)
 
-  return [
-    createPart(`trial/${index}`, drawPodBlock(box, request, paint), {
-      turns: failedFilter && -9,
+  const parts = [
+    createPart(`trial/${index}`, block, {
+      turns: inside ? undefined : -Math.round(POD.tilt / box.w),
       comes: { from: `translateY(${-box.y}px)` },
       turn: 2 * index,
     }),
-    createPart(`verdict/${index}`, verdict, { turn: 2 * index + 1 }),
+    createPart(`verdict/${index}`, verdict.shapes, { at: [0, -lift], turn: 2 * index + 1 }),
   ]
+  return { parts, excess: lift - verdict.box.y }
 }
 
 /** The question: which of these nodes can B run on? The view `verdicts` adds the answer. */
 export function drawNodeQuestion(
   language: Language,
   nodes: readonly NodeInput[],
-  pod: PodInput,
+  input: PodInput,
   isPortrait = false,
   view?: 'verdicts',
 ): IllustrationFrame[] {
   const t = getMessages('illustrations.node-jars', language)
-  const context = { ...layOutQuestion(nodes, pod, isPortrait ? 606 : 868), t, isPortrait }
+  const pod = { ...createPod('B', toCpus(input.cpu)), isStarting: true }
+  const candidates = nodes.map(node => createCandidate(t, node, input, pod))
+  const steps = [candidates.map(({ asked }) => asked), candidates.map(({ judged }) => judged)]
 
-  const jars = context.jars.map(jar => drawJar(jar, context))
-  const question = { parts: [...jars, drawWaitingPod(context), ...drawTaintNote(context)] }
-  if (view !== 'verdicts') return [question]
+  // The jars shrink until the pod and the note have room above them.
+  for (let headroom = 0; ; headroom += HEADROOM.step) {
+    const question = { t, candidates, pod, layout: layOutStory(steps, isPortrait, headroom) }
+    const asked = drawQuestion(question)
+    const trials = candidates.map(({ judged }, index) => drawTrial(question, judged, index))
+    if (headroom < HEADROOM.max && [asked, ...trials].some(({ excess }) => excess > 0)) continue
 
-  const judged = context.jars.map(jar => drawJar(jar, context, jar.failedFilter && red))
-  const trials = context.jars.flatMap((jar, index) => drawTrial(jar, index, context))
-  return [
-    { ...question, isPrinted: true },
-    { parts: [...judged, ...trials], isPrinted: true },
-  ]
+    if (view !== 'verdicts') return [{ parts: asked.parts }]
+
+    const jars = candidates.map(candidate => drawWholeJar(candidate.asked, question.layout))
+    return [
+      { parts: asked.parts, isPrinted: true },
+      { parts: [...jars, ...trials.flatMap(({ parts }) => parts)], isPrinted: true },
+    ]
+  }
 }

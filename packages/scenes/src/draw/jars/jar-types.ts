@@ -47,6 +47,8 @@ export interface JarPod {
   isStarting?: boolean
   /** It keeps its colour in a dimmed jar. */
   isEmphasized?: boolean
+  /** A refused pod sticks out by all of its excess, however large that is. */
+  isToScale?: boolean
 }
 
 export interface PodColour {

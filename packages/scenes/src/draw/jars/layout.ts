@@ -13,6 +13,8 @@ export interface JarLayoutOptions {
   /** Left empty above each row. */
   rowMargin?: number
   maxLabelLines?: number
+  /** Of its column, for each jar. */
+  widthShare?: number
 }
 
 /** `padding` is the height that a jar has besides its capacity. */
@@ -78,14 +80,14 @@ function chooseCells(jars: readonly Jar[], { unit }: Scale): JarLayout['cells'] 
 
 /** `steps` has the jars of each step. A jar may be missing from some. */
 export function layOutJars(steps: readonly (readonly Jar[])[], area: Box, options: JarLayoutOptions = {}): JarLayout {
-  const { maxColumns = Infinity, rowMargin = 0, maxLabelLines = 2 } = options
+  const { maxColumns = Infinity, rowMargin = 0, maxLabelLines = 2, widthShare = JAR.widthShare } = options
   const jars = steps.flat()
   const ids = [...new Set(jars.map(({ id }) => id))]
   const rowCount = Math.max(1, Math.ceil(ids.length / maxColumns))
   const columnCount = Math.max(1, Math.ceil(ids.length / rowCount))
   const columnWidth = area.w / columnCount
   const columnHeight = area.h / rowCount - rowMargin
-  const width = Math.round(Math.min(JAR.maxWidth, columnWidth * JAR.widthShare))
+  const width = Math.round(Math.min(JAR.maxWidth, columnWidth * widthShare))
 
   const nameHeight = Math.max(1, ...jars.map(jar => wrapName(jar, columnWidth).length)) * LINE_HEIGHT + JAR.nameMargin
   const fit = (cells: JarLayout['cells']) => {

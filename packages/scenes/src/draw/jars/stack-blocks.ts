@@ -101,7 +101,8 @@ export function stackBlocks({ capacity, pods }: Jar, height: number): BlockStack
   const stack = { blocks, free, left: left.length > 0 ? mergePods(left) : undefined, overflow: 0 }
   if (!overflowing) return stack
 
-  const overflow = Math.max(OVERFLOW.min, NAMED_HEIGHT - free.height, Math.min(OVERFLOW.max, excess * unit))
+  const maxOverflow = overflowing.isToScale ? Infinity : OVERFLOW.max
+  const overflow = Math.max(OVERFLOW.min, NAMED_HEIGHT - free.height, Math.min(maxOverflow, excess * unit))
   const refused = { pod: overflowing, from: level, height: free.height + overflow }
   return { ...stack, blocks: [...blocks, refused], free: { ...free, amount: 0 }, overflow }
 }

@@ -370,9 +370,10 @@ illustrations:
   node-jars:
     requested: requested
     allocatable: 'allocatable: {count}'
-    gpu-only: "GPU work\nonly"
+    others: others
     free-cpus: '{count} free'
     full: 0 CPU left
+    too-many: '{count} too many'
     remaining: free
     old-shop: shop v1
     new-shop: "shop v2\n6 CPUs"
@@ -391,7 +392,9 @@ illustrations:
       cpu: low CPU
       memory: memory
       taint: kept out
-    # Only for copies of the illustration of 0.12.0.
+      lost: lost
+    # Only for copies of the illustration of 0.13.0 or earlier.
+    gpu-only: "GPU work\nonly"
     pod-request: 'B requests {count, plural, one {# CPU} other {# CPUs}}'
   order-or-goal:
     imperative: Imperative

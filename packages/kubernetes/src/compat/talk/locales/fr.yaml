@@ -369,9 +369,10 @@ illustrations:
   node-jars:
     requested: réservés
     allocatable: 'allouable : {count}'
-    gpu-only: "calcul GPU\nseulement"
+    others: autres
     free-cpus: '{count} libres'
     full: 0 CPU libre
+    too-many: '{count} de trop'
     remaining: libre
     old-shop: shop v1
     new-shop: "shop v2\n6 CPU"
@@ -390,7 +391,9 @@ illustrations:
       cpu: CPU
       memory: mémoire
       taint: refusé
-    # Only for copies of the illustration of 0.12.0.
+      lost: perdu
+    # Only for copies of the illustration of 0.13.0 or earlier.
+    gpu-only: "calcul GPU\nseulement"
     pod-request: B demande {count} CPU
   order-or-goal:
     imperative: Impératif

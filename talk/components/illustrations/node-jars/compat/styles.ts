@@ -1,3 +1,4 @@
+/** Only for a drawing of 0.13.0 that a user has kept. */
 import { getColour, red } from '#kubernetes/drawing'
 
 export const kubelet = getColour('kubelet')

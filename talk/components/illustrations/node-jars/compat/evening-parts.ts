@@ -1,8 +1,9 @@
+/** Only for a drawing of 0.13.0 that a user has kept. */
 import type { Language } from '#kubernetes/drawing'
-import type { Jar } from './story.ts'
+import type { Jar } from '../story.ts'
 import { createPart, edge, getMessages, paper } from '#kubernetes/drawing'
+import { asks, jars, shop } from '../story.ts'
 import { createJarLayout } from './jar-layout.ts'
-import { asks, jars, shop } from './story.ts'
 import { mine, onMine } from './styles.ts'
 
 /** The state in the evening: the example's pods on three nodes, and the old shop next to B. */

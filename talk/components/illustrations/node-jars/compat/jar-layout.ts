@@ -1,7 +1,8 @@
+/** Only for a drawing of 0.13.0 that a user has kept. */
 import type { Shape } from '#kubernetes/drawing'
-import type { Jar } from './story.ts'
+import type { Jar } from '../story.ts'
 import { createPath, createRect, createText, faint, ink, measureText, paper, red } from '#kubernetes/drawing'
-import { middle } from '../shapes.ts'
+import { middle } from '../../shapes.ts'
 
 /** `fill` is the share of the width that the jars take, and `inset` the gap beside a block. */
 const LANDSCAPE_LAYOUT = { width: 868, fill: 0.74, inset: 6 }

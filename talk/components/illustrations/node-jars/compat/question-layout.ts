@@ -1,4 +1,4 @@
-/** Lays out the jars of any nodes, with room above them for the pod, its verdicts and the note on taints. */
+/** Only for a drawing of 0.13.0 that a user has kept. */
 import type { Box, NodeInput, PodInput } from '#kubernetes/drawing'
 import { findBlockingTaint, findFailedFilter, parseQuantity, round, toMilliValue } from '#kubernetes/drawing'
 

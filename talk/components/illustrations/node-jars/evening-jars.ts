@@ -1,0 +1,36 @@
+import type { Jar, JarPod, MessageFormatter, PodColour } from '#kubernetes/drawing'
+import { paper, soft } from '#kubernetes/drawing'
+import { createJar, createPod } from './jar-parts.ts'
+import { asks, chosen, jars, shop } from './story.ts'
+
+const PODS_BY_NODE: Readonly<Record<string, string | undefined>> = { 'node-1': 'A', [chosen]: 'B', 'node-4': 'C' }
+
+const RE_NAME_AND_VERSION = /^(.+?)(?: (\S+))?$/m
+
+/** A solid block, unlike the example's pods and what unnamed pods request. */
+const SHOP_COLOUR: PodColour = { solid: paper, tint: soft, on: soft }
+
+/** The first line of `label` is the pod's name and version, such as `shop v2`. */
+export function createShopPod(id: string, label: string, amount: number): JarPod {
+  const [, name = label, detail] = RE_NAME_AND_VERSION.exec(label) ?? []
+  return { id, texts: [name], detail, amount, state: 'bound', colour: SHOP_COLOUR }
+}
+
+/** The example's pods on three nodes. On B's node, only `neighbours` request CPUs besides B. */
+export function createEveningJars(t: MessageFormatter, neighbours: JarPod[] = []): Jar[] {
+  return jars.map(node => {
+    const letter = PODS_BY_NODE[node.name]
+    const pods = letter ? [createPod(letter, asks)] : []
+    if (node.name === chosen) return createJar(t, { ...node, promised: 0 }, [...neighbours, ...pods])
+
+    // Six jars on a phone are too narrow for "requested".
+    const jar = createJar(t, node, pods)
+    return { ...jar, pods: jar.pods.map(pod => (pod.state === 'other' ? { ...pod, texts: [t('others')] } : pod)) }
+  })
+}
+
+/** The node that is added for the new shop, with that pod and any others. */
+export function createAddedJar(t: MessageFormatter, pods: JarPod[] = []): Jar {
+  const newShop = createShopPod('new-shop', t('new-shop'), shop.asks)
+  return createJar(t, { name: shop.node, cpu: shop.cpu, promised: 0 }, [newShop, ...pods])
+}

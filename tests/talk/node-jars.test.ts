@@ -1,0 +1,69 @@
+import type { IllustrationFrame } from '#kubernetes/drawing'
+import { expect, it } from 'vitest'
+import { measureText } from '#kubernetes/drawing'
+import definition from '../../talk/components/illustrations/node-jars.ts'
+
+type Props = Parameters<typeof definition.draw>[2]
+
+const STORIES: Props[] = [{ view: 'verdicts' }, { tells: 'choice' }, { tells: 'no-room' }, { tells: 'night' }]
+const ANCHOR_OFFSETS = { start: 0, middle: 0.5, end: 1 }
+const MONO_ADVANCE = 0.6
+
+function listLabels({ parts }: IllustrationFrame) {
+  return parts.flatMap(({ shapes, at = [0, 0], scale = 1, typed }) =>
+    shapes.flat().flatMap(shape => {
+      if (shape.is !== 'text') return []
+
+      const { text, size = 18, weight = 500, anchor = 'start' } = shape
+      const width = typed ? text.length * size * MONO_ADVANCE : measureText(text, size, weight)
+      const left = at[0] + scale * (shape.x - width * ANCHOR_OFFSETS[anchor])
+      const bottom = at[1] + scale * shape.y
+      return { text, left, right: left + scale * width, top: bottom - scale * size * 0.75, bottom }
+    }),
+  )
+}
+
+function readText(frame: IllustrationFrame): string {
+  return listLabels(frame)
+    .map(({ text }) => text)
+    .join('|')
+}
+
+it.each(STORIES)('keeps the labels of %j apart and inside the picture', props => {
+  for (const [language, isPortrait] of [
+    ['en', false],
+    ['fr', false],
+    ['en', true],
+    ['fr', true],
+  ] as const) {
+    const [x, y, width, height] = isPortrait ? definition.portraitBox! : [0, 0, 868, 386]
+
+    for (const labels of definition.draw(language, isPortrait, props).map(listLabels)) {
+      const outside = labels.filter(
+        ({ left, right, top, bottom }) => left < x || right > x + width || top < y || bottom > y + height,
+      )
+      const covered = labels.filter(a =>
+        labels.some(b => a !== b && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom),
+      )
+      expect([...outside, ...covered]).toEqual([])
+    }
+  }
+})
+
+it('counts the new shop’s CPUs in the emptiest node, and ends with the second clue', () => {
+  const [before, refused, added, after] = definition.draw('en', false, { tells: 'no-room' }).map(readText)
+
+  expect(before).not.toContain('v2')
+  expect(refused).toMatch(/Pending\|FailedScheduling:\|Insufficient cpu\|1\|2\|3\|4\|5\|6\|4 free\|2 too many$/)
+  expect(added).toMatch(/v1.*v2\|node-5\|fits$/)
+  expect(after).toMatch(/Clue 2\|node-5 has 2 spare CPUs$/)
+  expect(after).not.toContain('v1')
+})
+
+it('gives no verdict away before the vote, and makes every node a choice', () => {
+  const [question] = definition.draw('en', false, { view: 'verdicts' })
+  const choices = question!.parts.filter(({ choice }) => choice).map(({ id }) => id)
+
+  expect(readText(question!)).not.toMatch(/fits|full|kept out/)
+  expect(choices).toEqual(['node-1', 'node-2', 'node-3', 'node-4', 'gpu-1'])
+})

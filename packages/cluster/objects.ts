@@ -17,6 +17,7 @@ export type {
   Pod,
   PodAffinity,
   PodAffinityTerm,
+  PodDisruptionBudget,
   PodStatus,
   PodTemplateSpec,
   ReplicaSet,

@@ -44,7 +44,7 @@ const SLIDES = `<SchedulerDecision nodes="./nodes.yaml" pod="./moth.yaml" :files
 
 ---
 
-<SchedulerDecision :pod='${JSON.stringify(createPod('from-attribute'))}' :commands="['kubectl cordon node-1']" />
+<SchedulerDecision :pod='${JSON.stringify(createPod('from-attribute'))}' :commands="['kubectl run a --image=nginx \\\\\\n  --env=PASS=CANARY']" />
 
 ---
 

@@ -643,12 +643,14 @@ scenes:
       stays:
         tolerant: '{pods} {count, plural, one {tolerates it and stays} other {tolerate it and stay}}.'
         daemon: '{pods} {count, plural, one {stays: it belongs to a DaemonSet} other {stay: they belong to DaemonSets}}.'
-        budget: A disruption budget keeps {pods} there.
       created: '{owner, select, none {{pods} {count, plural, one {is created, and has} other {are created, and have}} no node yet} other {The {owner} creates {pods}}}.'
       field: '{count, plural, one {It} other {Each}} {field, select, labels {requires a node with} tolerations {tolerates} priority {has priority} other {requests}} {value}.'
       replaced: '{pods} {count, plural, one {is created as a replacement} other {are created as replacements}}.'
       node-name: '{pods} {count, plural, one {sets nodeName, so it skips} other {set nodeName, so they skip}} the scheduler.'
-      unscheduled: '{pods} {count, plural, one {stays} other {stay}} Pending, because of a scheduling gate or another schedulerName.'
+      gated: '{pods} {count, plural, one {is SchedulingGated: the scheduler ignores it until its} other {are SchedulingGated: the scheduler ignores them until their}} gates are removed.'
+      ungated: '{pods} {count, plural, one {loses its} other {lose their}} last scheduling gate.'
+      other-scheduler: '{pods} {count, plural, one {stays} other {stay}} Pending: schedulerName names a scheduler that doesn’t run.'
+      rollout: '{workload} rolls {direction, select, back {back to} other {out a new version,}} v{version}.'
       waiting: '{pods} still {count, plural, one {waits} other {wait}}.'
     decision:
       pending: '{count, plural, one {{subject} stays} other {{pods} stay}} Pending: {reasons}.'
@@ -673,62 +675,38 @@ scenes:
       unlabelled: '{node} lost the label {text}'
       near: '{node} is now near a pod with {selector}'
       left: '{pods} {count, plural, one {has} other {have}} left {node}'
+    outcome:
+      budget: 'A disruption budget keeps {pods} on {node}: {up, number} of {total, number} up, and it needs {needed, number}.'
+      stuck: '{pods} {count, plural, one {is} other {are}} in {reason}.'
+      running: '{pods} {count, plural, one {keeps} other {keep}} running.'
+      version: '{pods} {state, select, old {still } other {}}{count, plural, one {runs} other {run}} v{version}.'
+      rolled-out: '{count, plural, one {The only {workload} pod now runs} =2 {Both {workload} pods now run} other {All # {workload} pods now run}} v{version}.'
+      placed: '{pods} goes to {node}.'
+      pending: '{pods} {count, plural, one {stays} other {stay}} Pending.'
+      no-label: no node has {label}
+    # In the Pending tray. Shorter wordings follow the fullest, each after " | ".
     note:
-      pending: >-
-        Pending: {cause, select,
-        TaintToleration {{count, plural, one {node} other {# nodes}} tainted | Pending: taints}
-        NodeUnschedulable {{count, plural, one {node} other {# nodes}} cordoned | Pending: cordoned}
-        NodeAffinity {no label matches | Pending: labels}
-        NodeResourcesFit {{resource, select, cpu {not enough CPU} gpu {no free GPU} pods {too many pods} other {not enough {resource}}} | Pending: no room}
-        podAntiAffinity {anti-affinity}
-        refusal {anti-affinity}
-        podAffinity {pod affinity}
-        spread {maxSkew}
-        hostPort {port in use}
-        other {no node fits}}
+      gated: 'SchedulingGated: waits until its gates are removed | SchedulingGated'
+      other-scheduler: waits for another scheduler | schedulerName
       preempts: priority {priority} > {lower} | priority {priority} | higher priority
-      preempted: preempted {pods} | after preemption
-      retried: '{count, plural, =2 {on its second try} other {on a retry}}'
-      matches: requires {rule} | matches the labels
-      recreated: created again
-      replaces: replaces {replaced} | a replacement
-      tolerates: tolerates {taint} | tolerates its taint
-      daemon: pinned by its DaemonSet | DaemonSet pod
-      only: the only node that fits | the only fit
-      scored: the best score
-      tied: a tie, picked at random | a tie
-      node-name: sets nodeName
-      stays:
-        tolerant: tolerates the taint
-        daemon: 'stays: a DaemonSet pod | DaemonSet pod'
-        budget: kept by its budget
-      left:
-        deleted: deleted
-        drained: drained from {node} | evicted by the drain
-        tainted: evicted by the taint
-        expired: evicted after {detail} s
-        preempted: preempted by {detail} | preempted
-        completed: Completed
-        failed: 'Failed: {detail}'
+    # Above a jar.
+    node:
+      budget: '{up, number} of {total, number} up: the budget holds {pods} | {up, number} of {total, number} up: budget | {up, number} of {total, number} up'
+      stuck: '{pods}: {reason} | {reason}'
+      joined: new
+      uncordoned: uncordoned
+      untainted: taint removed
     chart:
-      pods: Pods
+      pending: Pending
+      none: none
       more-pods: +{count, number} more
-      with-state: '{pod}: {state, select, pending {Pending} terminating {Terminating} other {gone}}'
       final-minus: the final minus removes it
       removed: '{name} removed'
-      removed-short: removed
-      uncordoned: uncordoned
-      requested: '{requested, number} of {quantity}'
-      fits: '{pod} fits'
-      tolerates: '{length, select, long {{pod} } other {}}tolerates {taint}'
-      kept-out: '{length, select, long {{pod} kept out by the taint} other {kept out by {taint}}}'
-      needs: 'needs {length, select, long {{quantity}} other {{request, number}}}, has {free, number}'
-      needs-label: needs {rule}
-      unchecked: not checked
       alt:
         item: '{name}: {facts}.'
         cordoned: cordoned
         pods: '{count, plural, =0 {no pods} other {runs {pods}}}'
+        left: '{pods} {count, plural, one {has} other {have}} left'
 scene-controls:
   title: Change the scene
   open: Change it

@@ -638,12 +638,14 @@ scenes:
       stays:
         tolerant: '{pods} {count, plural, one {le tolère et reste} other {le tolèrent et restent}}.'
         daemon: '{pods} {count, plural, one {reste : il appartient à un DaemonSet} other {restent : ils appartiennent à des DaemonSets}}.'
-        budget: Un PodDisruptionBudget y retient {pods}.
       created: '{owner, select, none {{pods} {count, plural, one {est créé, et n’a} other {sont créés, et n’ont}} pas encore de nœud} other {Le {owner} crée {pods}}}.'
       field: '{count, plural, one {Il} other {Chacun}} {field, select, labels {exige un nœud avec} tolerations {tolère} priority {a la priorité} other {demande}} {value}.'
       replaced: '{pods} {count, plural, one {est créé} other {sont créés}} en remplacement.'
       node-name: '{pods} {count, plural, one {fixe nodeName, et contourne} other {fixent nodeName, et contournent}} donc le scheduler.'
-      unscheduled: '{pods} {count, plural, one {reste} other {restent}} Pending, à cause d’une scheduling gate ou d’un autre schedulerName.'
+      gated: '{pods} {count, plural, one {est SchedulingGated : le scheduler l’ignore jusqu’au retrait de ses} other {sont SchedulingGated : le scheduler les ignore jusqu’au retrait de leurs}} gates.'
+      ungated: '{pods} {count, plural, one {perd sa} other {perdent leur}} dernière scheduling gate.'
+      other-scheduler: '{pods} {count, plural, one {reste} other {restent}} Pending : schedulerName désigne un scheduler absent.'
+      rollout: '{workload} {direction, select, back {revient à la} other {passe à une nouvelle version,}} v{version}.'
       waiting: '{pods} {count, plural, one {attend} other {attendent}} toujours.'
     decision:
       pending: '{count, plural, one {{subject} reste} other {{pods} restent}} Pending : {reasons}.'
@@ -668,62 +670,36 @@ scenes:
       unlabelled: '{node} a perdu le label {text}'
       near: '{node} est maintenant près d’un pod {selector}'
       left: '{pods} {count, plural, one {a} other {ont}} quitté {node}'
+    outcome:
+      budget: 'Un budget retient {pods} sur {node} : {up, plural, one {# prêt} other {# prêts}} sur {total, number}, il en faut {needed, number}.'
+      stuck: '{pods} {count, plural, one {est} other {sont}} en {reason}.'
+      running: '{pods} {count, plural, one {tourne} other {tournent}} toujours.'
+      version: '{pods} {count, plural, one {est} other {sont}} {state, select, old {encore } other {}}en v{version}.'
+      rolled-out: '{count, plural, one {Le seul pod {workload} est} other {Les # pods {workload} sont}} maintenant en v{version}.'
+      placed: '{pods} va sur {node}.'
+      pending: '{pods} {count, plural, one {reste} other {restent}} Pending.'
+      no-label: aucun nœud n’a {label}
     note:
-      pending: >-
-        Pending : {cause, select,
-        TaintToleration {taint non toléré | Pending : taints}
-        NodeUnschedulable {{count, plural, one {nœud fermé} other {# nœuds fermés}} | Pending : cordon}
-        NodeAffinity {mauvais labels | Pending : labels}
-        NodeResourcesFit {{resource, select, cpu {CPU insuffisant} gpu {aucun GPU libre} pods {trop de pods} memory {mémoire insuffisante} other {manque de {resource}}} | Pending : pas de place}
-        podAntiAffinity {anti-affinité}
-        refusal {anti-affinité}
-        podAffinity {affinité}
-        spread {maxSkew}
-        hostPort {port occupé}
-        other {aucun nœud}}
+      gated: 'SchedulingGated : attend le retrait de ses gates | SchedulingGated'
+      other-scheduler: attend un autre scheduler | schedulerName
       preempts: priorité {priority} > {lower} | priorité {priority} | prioritaire
-      preempted: a préempté {pods} | après préemption
-      retried: '{count, plural, =2 {au deuxième essai} other {après un nouvel essai}}'
-      matches: exige {rule} | labels conformes
-      recreated: recréé
-      replaces: remplace {replaced} | un remplaçant
-      tolerates: tolère {taint} | tolère son taint
-      daemon: épinglé par son DaemonSet | pod de DaemonSet
-      only: le seul nœud possible
-      scored: le meilleur score
-      tied: égalité, tirage au sort
-      node-name: fixe nodeName
-      stays:
-        tolerant: tolère le taint
-        daemon: pod de DaemonSet
-        budget: retenu par son budget
-      left:
-        deleted: supprimé
-        drained: évincé de {node} | évincé par le drain
-        tainted: évincé par le taint
-        expired: évincé après {detail} s
-        preempted: préempté par {detail} | préempté
-        completed: Completed
-        failed: 'Failed : {detail}'
+    node:
+      budget: '{up, plural, one {# prêt} other {# prêts}} sur {total, number} : le budget retient {pods} | {up, plural, one {# prêt} other {# prêts}} sur {total, number} : budget | {up, plural, one {# prêt} other {# prêts}} sur {total, number}'
+      stuck: '{pods} : {reason} | {reason}'
+      joined: nouveau
+      uncordoned: rouvert
+      untainted: taint retiré
     chart:
-      pods: Pods
+      pending: Pending
+      none: aucun
       more-pods: '+{count, plural, one {# autre} other {# autres}}'
-      with-state: '{pod} : {state, select, pending {Pending} terminating {Terminating} other {parti}}'
       final-minus: le tiret final le retire
       removed: '{name} retiré'
-      removed-short: retiré
-      uncordoned: rouvert
-      requested: '{requested, number} sur {quantity}'
-      fits: 'convient à {pod}'
-      tolerates: '{length, select, long {{pod} } other {}}tolère {taint}'
-      kept-out: '{length, select, long {le taint écarte {pod}} other {écarté par {taint}}}'
-      needs: '{length, select, long {demande {quantity}} other {veut {request, number}}}, reste {free, number}'
-      needs-label: exige {rule}
-      unchecked: non examiné
       alt:
         item: '{name} : {facts}.'
         cordoned: fermé (cordon)
         pods: '{count, plural, =0 {aucun pod} other {héberge {pods}}}'
+        left: '{pods} {count, plural, one {est parti} other {sont partis}}'
 scene-controls:
   title: Modifier la scène
   open: Modifier

@@ -68,7 +68,13 @@ export interface ReplicationController extends KubernetesObject {
 
 export interface PodDisruptionBudget extends KubernetesObject {
   spec?: { minAvailable?: number | string; maxUnavailable?: number | string; selector?: LabelSelector }
-  status?: { disruptionsAllowed?: number; disruptedPods?: Record<string, string> }
+  status?: {
+    currentHealthy?: number
+    desiredHealthy?: number
+    expectedPods?: number
+    disruptionsAllowed?: number
+    disruptedPods?: Record<string, string>
+  }
 }
 
 export interface Job extends KubernetesObject {

@@ -7,8 +7,6 @@ export interface LabLid {
   /** Such as `team=db`. Missing for a cordon. */
   taint?: string
   effect?: string
-  /** The step's command has removed it. */
-  isRemoved?: boolean
 }
 
 export interface LabNode {
@@ -17,28 +15,30 @@ export interface LabNode {
   label: string
   /** In the chart's `unit`. */
   allocatable: number
-  requested: number
   lids: readonly LabLid[]
-  /** Those that a pod's rules read, or that a command changes. One that the command has removed has no value. */
-  labels: readonly { name: string; value?: string; isChanged: boolean }[]
+  /** Those that a pod's rules read, or that a command changes. `isChanged` refers to the step's command. */
+  labels: readonly { text: string; isChanged: boolean; isRemoved: boolean }[]
+  /** What has opened the node, or what is stuck on it. Shorter wordings follow the fullest, each after ` | `. */
+  note?: { text: Text; isObstacle: boolean }
 }
 
 export interface LabPod {
   id: string
   name: string
-  /** A terminating pod still takes its node's resources, and one that is gone is only listed. */
+  /** A terminating pod still takes its node's resources, and one that is gone leaves an outline. */
   state: 'pending' | 'bound' | 'terminating' | 'gone'
   node?: string
-  /** The step in which it came to its node, which orders a jar's pods. */
-  arrival: number
   /** Its request, in the chart's `unit`. */
   amount: number
-  /** Why it is there, waits or has left. Shorter wordings follow the fullest, each after ` | `. */
+  /** The same number for all pods with its owner and version. Missing for the pod that stands for a node's `requested`. */
+  colour?: number
+  /** Counts its owner's templates from 1. Missing if the lab has only one. */
+  version?: number
+  /** The index of the chart's rejection that keeps it Pending. */
+  rejection?: number
+  /** Any other reason why it is Pending. Shorter wordings follow the fullest, each after ` | `. */
   note?: Text
-  /** Whether the scheduler has found no node for it, or its kubelet has rejected it. */
-  hasFailed?: boolean
-  /** The last step that was about it. */
-  changedAt?: number
+  departure?: 'preempted' | 'drained' | 'tainted' | 'expired' | 'deleted' | 'completed' | 'failed'
 }
 
 export interface SchedulingLabChart {
@@ -48,11 +48,14 @@ export interface SchedulingLabChart {
   /** The drawn nodes that exist in this step. */
   nodes: readonly LabNode[]
   hiddenNodeCount: number
+  /** In the order in which they came to their nodes. */
   pods: readonly LabPod[]
-  /** Of the resource that all steps show: `cpu`, `GiB`, `MiB`, `gpu`, `pods`, or another resource's name. */
+  /** Decisions that have left a pod Pending, each with the one node that came closest. */
+  rejections: readonly SchedulingChart[]
+  /** What the jars hold in all steps. Missing if no request rules a node out or picks a winner. */
+  resource?: string
+  /** Of that resource: `cpu`, `GiB`, `MiB`, `gpu`, `pods`, or another resource's name. */
   unit: string
-  /** Whether that resource rules out a node in any step, so that the jars are to scale. */
-  isScaled: boolean
   /** Missing in the step that shows a command's change. */
   decision?: SchedulingChart
   /** The last step of its command. */

@@ -31,8 +31,8 @@ export const SCHEDULER_PROPS = {
   // Without a default, Vue would turn a missing boolean into false.
   points: { type: Boolean, default: undefined },
   /**
-   * Up to six kubectl commands that run after the first decision. They add or delete a pod or a workload, scale, label,
-   * taint, cordon, uncordon, drain or add a node.
+   * Up to six kubectl commands that run after the first decision. They add or delete a pod or a workload, scale it, roll
+   * it out, label, taint, cordon, uncordon, drain or add a node.
    */
   commands: Array as PropType<string[]>,
   /**

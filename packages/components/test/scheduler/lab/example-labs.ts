@@ -48,12 +48,21 @@ export const PRIORITY_CLASS = stringify({
   value: 1000,
 })
 const WEB_PODS = { matchLabels: { app: 'web' } }
-const BUDGET = stringify({
+export const BUDGET = stringify({
   apiVersion: 'policy/v1',
   kind: 'PodDisruptionBudget',
   metadata: { name: 'web' },
   spec: { minAvailable: 3, selector: WEB_PODS },
 })
+export const ANTI_AFFINITY = {
+  affinity: {
+    podAntiAffinity: {
+      requiredDuringSchedulingIgnoredDuringExecution: [
+        { topologyKey: 'kubernetes.io/hostname', labelSelector: WEB_PODS },
+      ],
+    },
+  },
+}
 const ZONE = 'topology.kubernetes.io/zone'
 
 export const LABS = {
@@ -102,15 +111,7 @@ export const LABS = {
   },
   antiAffinity: {
     nodes: createNodes({}, {}),
-    pod: createWorkload('Deployment', 'web', 3, '500m', {
-      affinity: {
-        podAntiAffinity: {
-          requiredDuringSchedulingIgnoredDuringExecution: [
-            { topologyKey: 'kubernetes.io/hostname', labelSelector: WEB_PODS },
-          ],
-        },
-      },
-    }),
+    pod: createWorkload('Deployment', 'web', 3, '500m', ANTI_AFFINITY),
     commands: ['kubectl delete pod web-1'],
   },
   spread: {
@@ -146,5 +147,37 @@ export const LABS = {
     pods: createWorkload('Deployment', 'web', 2, 1),
     files: { 'web.yaml': createWorkload('Deployment', 'web', 2, 1, { nodeSelector: { disk: 'ssd' } }) },
     commands: ['kubectl apply -f web.yaml'],
+  },
+  removedLabel: {
+    nodes: createNodes({}, { labels: { disk: 'ssd' } }),
+    pod: createPod('db', 0, { nodeSelector: { disk: 'ssd' } }),
+    files: { 'db2.yaml': createPod('db2', 0, { nodeSelector: { disk: 'ssd' } }) },
+    commands: ['kubectl label node node-2 disk-', 'kubectl apply -f db2.yaml'],
+  },
+  blockedRollout: {
+    nodes: createNodes({}, {}),
+    pods: createWorkload('Deployment', 'web', 2, 0, ANTI_AFFINITY),
+    commands: ['kubectl set image deployment/web app=nginx:1.28'],
+  },
+  badImage: {
+    nodes: createNodes({}, {}),
+    pods: createWorkload('Deployment', 'web', 3, '100m'),
+    commands: ['kubectl set image deploy web app=nginx:doesnotexist', 'kubectl rollout undo deploy/web'],
+  },
+  crowded: {
+    nodes: createNodes({}, {}),
+    pods: [
+      createWorkload('Deployment', 'web', 290, '100m'),
+      ...[5, 6, 7, 8, 9, 10, 11].map(cpu => createPod(`batch-${cpu}`, cpu)),
+    ],
+    commands: ['kubectl drain node-1'],
+  },
+  longNames: {
+    nodes: createNodes(
+      ...[1, 2, 4, 16, 96].map(cpu => ({ cpu, name: `ip-10-0-${cpu}-17.eu-west-1.compute.internal` })),
+    ),
+    pods: createWorkload('Deployment', 'payment-gateway-frontend', 4, 1),
+    pod: createWorkload('StatefulSet', 'elasticsearch-master', 1, 20),
+    commands: ['kubectl drain ip-10-0-96-17.eu-west-1.compute.internal --ignore-daemonsets --delete-emptydir-data'],
   },
 } satisfies Record<string, LabProps>

@@ -33,20 +33,18 @@ const RETRY_AFTER_SEVERAL_PATCHES = {
   commands: ['kubectl drain node-1', 'kubectl drain node-2', 'kubectl uncordon node-1 node-2 node-3'],
 }
 
-/** Finds why each node is ruled out, only from the lids and the amounts that the page shows. */
+/** Finds why each node is ruled out, only from the lids and the pods that the page shows. */
 function listShownReasons(chart: SchedulingLabChart, drawing: StepDrawing): (string | undefined)[] {
   const pod = chart.pods.find(({ name }) => name === chart.decision!.pod.name)!
 
-  return chart.nodes.map(({ name }) => {
+  return chart.nodes.map(({ name, allocatable }) => {
     const lids = readParts(drawing, `${name}/lid/`)
     if (/\bcordoned/.test(lids)) return 'cordoned'
-    if (/NoSchedule|NoExecute/.test(lids)) return 'tainted'
+    if (/outage|spray/.test(lids)) return 'tainted'
 
-    const [requested = 0, allocatable = Infinity] =
-      readParts(drawing, `${name}/amount`)
-        .match(/[\d.]+/g)
-        ?.map(Number) ?? []
-    return requested + (pod.node === name ? 0 : pod.amount) > allocatable ? 'CPU' : undefined
+    const others = chart.pods.filter(other => other !== pod && other.node === name && other.state !== 'gone')
+    const isFull = (others.length + 1) * pod.amount > allocatable
+    return chart.resource === 'cpu' && isFull ? 'CPU' : undefined
   })
 }
 
@@ -63,25 +61,21 @@ function checkDecision(chart: SchedulingLabChart, drawing: StepDrawing, caption:
     expect(new Set(reasons), caption).toEqual(new Set([reason]))
 
   const { chosen } = chart.decision!
+  const verdicts = names.map(name => readParts(drawing, `${name}/verdict`))
+  expect(
+    verdicts.map(verdict => /cordoned|tainted|full$|^only/.test(verdict.replace('uncordoned', ''))),
+    caption,
+  ).toEqual(reasons.map(Boolean))
   expect(/Pending:|, but /.test(caption), caption).toBe(fitting.length === 0)
   if (!chosen) return
 
   expect(fitting, caption).toContain(chosen)
   expect(caption).toContain(chosen)
-  if (fitting.length === 1) return
-
-  // The last row of the table has the result.
-  const results = fitting.map(name => readParts(drawing, `${name}/row/`).split(' ').at(-1)!)
-  const own = results[fitting.indexOf(chosen)]!
-  if (/random|a tie/.test(caption)) expect(results.filter(result => result === own).length, caption).toBeGreaterThan(1)
-  else
-    expect(
-      results.filter(result => Number(result) >= Number(own)),
-      caption,
-    ).toHaveLength(1)
+  expect(drawing.parts.map(({ id }) => id).filter(id => id.endsWith('/chosen'))).toEqual([`${chosen}/chosen`])
+  expect(/random/.test(verdicts[names.indexOf(chosen)]!), caption).toBe(/random|a tie/.test(caption))
 }
 
-it('gives reasons that agree with the lids, amounts and scores on the page', async () => {
+it('gives reasons that agree with the lids, pods and verdicts on the page', async () => {
   let decisionCount = 0
 
   const property = fc.asyncProperty(lab, async input => {

@@ -1,5 +1,5 @@
 import type { SchedulingLabChart } from '#scenes/frames'
-import type { StepDrawing } from '#scenes/shapes'
+import type { RenderedPart, StepDrawing } from '#scenes/shapes'
 import { readMessages } from '#client/catalogs'
 import { createTranslator } from '#client/translate'
 import { prepareAndPlay } from '#scenes/play'
@@ -22,6 +22,11 @@ export async function playLab(input: unknown, language = 'en') {
     charts: frames.map(({ chart }) => chart as SchedulingLabChart),
     captions: drawings.map(({ caption }) => caption.replace(/\s/g, ' ')),
   }
+}
+
+/** The parts of the pods with this name: one that has left comes before its successor. */
+export function listPodParts({ parts }: StepDrawing, { pods }: SchedulingLabChart, name: string): RenderedPart[] {
+  return pods.flatMap(pod => parts.filter(({ id }) => pod.name === name && id === `pod/${pod.id}`))
 }
 
 /** The text of the parts whose IDs start with a prefix. */

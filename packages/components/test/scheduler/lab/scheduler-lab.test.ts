@@ -1,9 +1,11 @@
 // @module-tag slow
+import type { StepDrawing } from '#scenes/shapes'
 import { describe, expect, it } from 'vitest'
 import { readMessages } from '#client/catalogs'
 import { fitsCaption } from '#live/load-block'
 import { VIEW_SIZE } from '#scenes/size'
 import { getMaxSteps } from '#scenes/slide'
+import { listTextBounds } from '../../../../scenes/test/measure-marks.ts'
 import { resolveControlsOptions } from '../../../src/controls/resolve-controls-options.ts'
 import { drawPortraitScene } from '../../../src/draw-scene.ts'
 import { isSchedulerNotice } from '../../../src/scheduler/input/scheduler-notices.ts'
@@ -17,48 +19,62 @@ import { playLab, readParts } from './play-lab.ts'
 const OUTCOMES: Record<keyof typeof LABS, [caption: string, shown: Record<string, string>]> = {
   taints: [
     'node-1 lost its taint, so the scheduler retries moth and binds it there.',
-    {
-      'node-1/lid': 'maintenance removed',
-      'node-2/row': 'moth kept out by the taint',
-      'pods/default/bee': 'tolerates spray',
-    },
+    { 'node-1/verdict': 'taint removed', 'node-2/verdict': 'tainted', 'node-2/lid': 'spray:NoSchedule' },
   ],
-  noExecute: [
-    'web-3, which replaces web-2, goes to node-2: node-1 is tainted.',
-    { 'pods/default/cache': 'evicted after 60 s', 'pods/default/agent': 'tolerates the taint' },
-  ],
-  drain: [
-    'web-4, which replaces web-1, goes to node-2: node-1 is cordoned',
-    { 'node-1/lid': 'cordoned', 'pods/default/web-1': 'Terminating', 'pods/default/logs-1': 'DaemonSet' },
-  ],
+  noExecute: ['web-3 goes to node-2: node-1 is tainted. agent tolerates it and stays.', { 'pod/': 'cache' }],
+  drain: ['logs-1 stays: it belongs to a DaemonSet.', { 'node-1/lid': 'cordoned', 'pod/': 'web-1' }],
   retry: [
     'batch has left node-1, so the scheduler retries api and binds it there.',
-    { 'node-2/row': 'needs 2 CPUs, has 1', 'node-2/amount': '3 of 4 CPUs' },
+    { 'node-2/verdict': '1 CPU free' },
   ],
   newNode: [
     'node-3 has joined, so the scheduler retries web-6 and binds it there.',
-    { 'node-3/amount': '2 of 4 CPUs' },
+    { 'node-3/verdict': 'new', 'node-1/verdict': 'full' },
   ],
   label: [
     'node-2 now has disk=ssd, so the scheduler retries db and binds it there.',
-    { 'node-2/label': 'disk=ssd', 'node-1/label': 'disk=hdd' },
+    { 'node-2/labels': 'disk=ssd', 'node-1/verdict': 'disk=hdd' },
   ],
   antiAffinity: [
     'web-1 has left node-1, so the scheduler retries web-3 and binds it there. web-4 still waits.',
-    { 'node-2/row': 'web-2 is here' },
+    { 'node-2/verdict': 'web-2 is here', 'tray/note': 'anti-affinity: never beside another web pod' },
   ],
   spread: [
     'web-6 stays Pending: 3 nodes would exceed maxSkew 1 per zone; node-4 is cordoned.',
-    { 'node-3/label': 'zone=b', 'node-3/row': '2 > 1' },
+    { 'node-3/labels': 'zone=b', 'node-3/verdict': '2 > 1' },
   ],
-  preemption: [
-    'api (priority 1000) preempted batch-1, so it now fits on node-1',
-    { 'pods/default/batch-1': 'preempted by api' },
-  ],
+  preemption: ['api (priority 1000) preempted batch-1, so it now fits on node-1', { 'tray/note': '2 CPUs' }],
   imperative: ['shop-2 goes to node-4: gpu-1 is tainted', { 'gpu-1/lid': 'gpu' }],
-  statefulSet: ['The new db-0 goes to node-2: node-3 is cordoned', { 'pods/default/db-0': 'created again' }],
-  budget: ['web-5, which replaces web-1, stays Pending', { 'pods/default/web-3': 'kept by its budget' }],
-  rollout: ['web-4, which replaces web-2, goes to node-2, the only node with disk=ssd.', { remark: '2 more nodes' }],
+  statefulSet: ['The new db-0 goes to node-2: node-3 is cordoned', { 'node-3/verdict': 'cordoned' }],
+  budget: [
+    'web-5 stays Pending. A disruption budget keeps web-3 on node-1: 3 of 4 up, and it needs 3.',
+    { 'node-1/verdict': '3 of 4 up' },
+  ],
+  rollout: [
+    'web-4 goes to node-2. Both web pods now run v2.',
+    { 'remark': '2 more nodes', 'node-2/verdict': 'disk=ssd' },
+  ],
+  removedLabel: [
+    'db2 stays Pending: no node has disk=ssd. db keeps running.',
+    { 'node-2/labels': 'disk=ssd', 'tray/note': 'needs disk=ssd' },
+  ],
+  blockedRollout: [
+    'web-3 stays Pending: every node already has a pod with app=web. web-1 and web-2 still run v1.',
+    { 'pod/': 'web-3 v2', 'tray/note': 'anti-affinity' },
+  ],
+  badImage: ['web-4 is in ImagePullBackOff. web-1, web-2 and web-3 still run v1.', { 'node-2/verdict': 'ImagePull' }],
+  crowded: ['node-1 is cordoned', { 'pod/': 'web ×', 'tray/note': 'more' }],
+  longNames: ['elasticsearch-master-0 stays Pending', { 'tray/note': '20 CPUs' }],
+}
+
+/** Lists the texts that cover another, or are smaller than 18 px. */
+function listUnreadableTexts({ parts }: StepDrawing): string[] {
+  const texts = parts.flatMap(({ marks }) => listTextBounds(marks))
+  const covering = texts.filter((a, index) =>
+    texts.slice(0, index).some(b => a.left < b.right - 1 && b.left < a.right - 1 && Math.abs(a.base - b.base) < 17),
+  )
+  const small = parts.filter(({ marks }) => /font-size="(?:\d|1[0-7])(?:\.\d+)?"/.test(marks))
+  return [...covering.map(({ text }) => text), ...small.map(({ id }) => id)]
 }
 
 describe.each(Object.keys(LABS) as (keyof typeof LABS)[])('the lab "%s"', name => {
@@ -82,9 +98,11 @@ describe.each(Object.keys(LABS) as (keyof typeof LABS)[])('the lab "%s"', name =
       const outside = parts.filter(({ x, y, w, h }) => x < 0 || y < 0 || x + w > width + 1 || y + h > height)
       expect(outside.map(({ id }) => id)).toEqual([])
 
-      // A node keeps its place, even if it is added later.
-      const names = parts.filter(({ id }) => id.endsWith('/name'))
-      expect(new Set(names.map(({ id, x, y }) => [id, x, y].join())).size).toBe(charts.at(-1)!.nodes.length)
+      expect(steps.flatMap(listUnreadableTexts)).toEqual([])
+
+      // A jar keeps its size and place, even if it is added later.
+      const jars = parts.filter(({ id }) => charts.at(-1)!.nodes.some(node => node.name === id))
+      expect(new Set(jars.map(({ id, x, y, w, h }) => [id, x, y, w, h].join())).size).toBe(charts.at(-1)!.nodes.length)
     }
     expect(captions.filter(text => !fitsCaption(text))).toEqual([])
   })
@@ -159,18 +177,6 @@ it('warns once if a workload can’t create its pods', async () => {
   expect(frames[0]!.warnings).toEqual([expect.stringMatching(/^pod: a ReplicaSet can't create.*no PriorityClass/)])
 })
 
-it('lists the waiting pods before the deleted ones', async () => {
-  const pod = createWorkload('Deployment', 'web', 20, 2)
-  const { drawings, charts } = await playLab({
-    nodes: createNodes({}),
-    pod,
-    commands: ['kubectl scale deployment web --replicas=3'],
-  })
-  const waiting = charts.at(-1)!.pods.find(({ state }) => state === 'pending')!
-
-  expect(readParts(drawings.at(-1)!, `pods/${waiting.id}`)).toContain('Pending')
-})
-
 it('wraps a command before a long taint', async () => {
   const taint = 'node-role.kubernetes.io/control-plane:NoSchedule'
   const nodes = createNodes({ name: 'controlplane', taints: [taint] })
@@ -188,6 +194,7 @@ it.each([
     { commands: ['kubectl get pods'] },
     /^commands\[0\]: "kubectl get pods" isn't supported.*taint, cordon, uncordon, drain/,
   ],
+  [{ commands: ['kubectl rollout status deploy/web'] }, /isn't supported.*set image, rollout restart, rollout undo/],
   [{ commands: ['kubectl delete node node-1'] }, /^commands\[0\]: .* isn't supported/],
   [{ commands: ['kubectl create secret generic db --from-literal=a=hunter2'] }, /a=\*\*\*" isn't supported/],
   [{ commands: Array.from({ length: 7 }).fill('kubectl cordon node-1') }, /^commands: expected 0 to 6 items/],

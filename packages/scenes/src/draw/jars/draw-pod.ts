@@ -4,9 +4,9 @@ import type { Box, RectStyle, Shape } from '../shapes.ts'
 import type { JarPod } from './jar-types.ts'
 import { fillBox, measureLabel } from '../charts/chart-builder.ts'
 import { centreLines, LINE_HEIGHT, pickFittingText, wrapFittingText } from '../charts/fit-text.ts'
-import { createPath, edge, faint, getColour, ink, paper, red, round, soft, splitInTwoLines } from '../shapes.ts'
+import { createPath, edge, faint, getColour, ink, paper, red, round, soft } from '../shapes.ts'
 import { drawChips } from './icons.ts'
-import { HEXAGON } from './pack-hexagons.ts'
+import { HEXAGON, splitName } from './pack-hexagons.ts'
 import { DEFAULT_POD_COLOUR } from './pod-colours.ts'
 
 interface PodPaint {
@@ -68,7 +68,7 @@ export function drawHexagonPod(box: Box, pod: JarPod): Shape[] {
   const maxWidth = w - 2 * HEXAGON.padding
   const fits = (line: string) => measureLabel(line, { ...text, size: 18 }) <= maxWidth
   const candidates = pod.texts.flatMap(name =>
-    h >= HEXAGON.twoLineHeight ? [[name], splitInTwoLines(name)] : [[name]],
+    h >= HEXAGON.twoLineHeight ? [...(name.includes(' ') ? [] : [[name]]), splitName(name)] : [[name]],
   )
   const lines = candidates.find(candidate => candidate.every(fits)) ?? candidates.at(-1)!
 

@@ -7,14 +7,24 @@ import { mergePods } from './stack-blocks.ts'
 
 export const HEXAGON = { maxHeight: 88, minHeight: 34, twoLineHeight: 66, padding: 5 }
 const GAP = 5
+/** In characters. */
+const MAX_UNBROKEN_LENGTH = 7
 const HEIGHT_STEP = 2
 /** Of a regular hexagon: its width, and the distance between nested rows, as shares of its height. */
 const RATIO = { width: 0.87, nestedRow: 0.75 }
 
+/** What follows a name, as in `web-1 v2`, gets the second line. */
+export function splitName(name: string): string[] {
+  const space = name.lastIndexOf(' ')
+  if (space >= 0) return [name.slice(0, space), name.slice(space + 1)]
+
+  return name.length > MAX_UNBROKEN_LENGTH ? splitInTwoLines(name) : [name]
+}
+
 /** A name may take two lines in a tall hexagon. */
 function measureName({ texts }: JarPod, height: number): number {
   const name = texts.at(-1)!
-  const lines = height >= HEXAGON.twoLineHeight ? splitInTwoLines(name) : [name]
+  const lines = height >= HEXAGON.twoLineHeight ? splitName(name) : [name]
   return Math.max(...lines.map(line => measureLabel(line, { size: 18, weight: 700 }))) + 2 * HEXAGON.padding + 1
 }
 

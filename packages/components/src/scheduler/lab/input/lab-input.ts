@@ -30,6 +30,8 @@ export interface LabInput {
   warnings: Parameters<InputWarn>[]
 }
 
+export const LOAD_PREFIX = 'other-'
+
 const MAX_COMMANDS = 6
 const DEFAULT_POD_NAME = 'web'
 
@@ -89,7 +91,7 @@ export function readLabInput(input: unknown): LabInput {
 /** A node's `requested` field is one pod, which commands can name like any other. */
 function nameLoad({ object, path }: Located<Pod>, index: number): LabObject {
   return {
-    object: { ...object, metadata: { ...object.metadata, name: `other-${index + 1}` } },
+    object: { ...object, metadata: { ...object.metadata, name: `${LOAD_PREFIX}${index + 1}` } },
     path,
     isShortForm: true,
   }

@@ -2,19 +2,20 @@
 import type { InputValue } from '#scenes/input'
 import { createInputError, readString } from '#scenes/input'
 import { formatCommand, RE_WORD } from '../../../commands/describe-command.ts'
+import { maskValues } from './mask-values.ts'
 
 export interface LabCommand {
   /** As it is written, with any manifest below it. */
   text: string
-  /** Its first line, without a prompt. */
+  /** What may be published: the command with its continued lines, without a prompt or a masked value. */
   line: string
   verb: string
   path: string
 }
 
 export const SUPPORTED_COMMANDS =
-  'Use kubectl apply, create, run or delete for a pod or a workload, scale, label, taint, cordon, uncordon, drain, ' +
-  'or apply for a new Node'
+  'Use kubectl apply, create, run or delete for a pod or a workload, scale, set image, rollout restart, rollout undo, ' +
+  'label, taint, cordon, uncordon, drain, or apply for a new Node'
 
 const WORKLOADS = 'deploy(?:ments?)?|rs|replicasets?|sts|statefulsets?|ds|daemonsets?|jobs?'
 const RE_ANY = /^/
@@ -24,6 +25,8 @@ const TARGETS_BY_VERB = new Map([
   ['apply', /^$/],
   ['create', new RegExp(`^(?:${WORKLOADS}|namespace|ns)?$`)],
   ['delete', new RegExp(`^(?:po|pods?|${WORKLOADS}|poddisruptionbudgets?|pdb)?(?:[./,]|$)`)],
+  ['set', /^image$/],
+  ['rollout', /^(?:restart|undo)$/],
   ...['run', 'scale', 'label', 'taint', 'cordon', 'uncordon', 'drain'].map(verb => [verb, RE_ANY] as const),
 ])
 
@@ -36,7 +39,7 @@ const RE_NOT_POSITIONAL = /^[-<]|^['"]?EOF/
 /** @throws SceneInputError */
 export function readCommand(input: InputValue): LabCommand {
   const text = readString(input)
-  const line = formatCommand(text).replace(RE_PROMPT, '')
+  const line = maskValues(formatCommand(text)).replace(RE_PROMPT, '')
   const words: string[] = line.replace(RE_BEFORE_ARGUMENTS, '').match(RE_WORD) ?? []
   const [verb = '', target = ''] = words.filter(
     (word, index) => !RE_NOT_POSITIONAL.test(word) && !RE_VALUE_FLAG.test(words[index - 1] ?? ''),

@@ -1,6 +1,6 @@
 /** Draws the command that a step belongs to. */
 import type { ChartCanvas } from '#scenes/charts'
-import type { LabContext } from './lab-context.ts'
+import type { LabChart, LabContext } from './lab-context.ts'
 import { createBox, createLabel, measureLabel, wrapColumns } from '#scenes/charts'
 import { ink } from '#scenes/shapes'
 import { ACCENT, CANVAS_MARGIN } from '../../picture/theme.ts'
@@ -24,8 +24,8 @@ export function wrapCommand({ width, isPortrait }: ChartCanvas, command?: string
   return lines.length <= maxLines ? lines : wrapColumns(`$ ${command}`, columns, maxLines)
 }
 
-export function drawCommand({ canvas, chart, t }: LabContext): void {
-  const lines = wrapCommand(canvas, chart.command)
+export function drawCommand({ canvas, t }: LabContext, { command = '' }: LabChart): void {
+  const lines = wrapCommand(canvas, command)
   if (lines.length === 0) return
 
   const getBaseline = (row: number) => row * COMMAND_LINE_HEIGHT + BASELINE
@@ -34,11 +34,7 @@ export function drawCommand({ canvas, chart, t }: LabContext): void {
   // The minus of `kubectl taint` and `kubectl label` is easy to miss.
   const hint = t('final-minus')
   const hintX = measureLabel(lines.at(-1)!.trim(), STYLE) + HINT_GAP
-  if (
-    chart.command!.endsWith('-') &&
-    !chart.command!.endsWith(' -') &&
-    hintX + measureLabel(hint, HINT_STYLE) < canvas.width
-  )
+  if (command.endsWith('-') && !command.endsWith(' -') && hintX + measureLabel(hint, HINT_STYLE) < canvas.width)
     labels.push(createLabel(hintX, getBaseline(lines.length - 1), hint, HINT_STYLE))
 
   canvas.add('command', createBox(0, 0, canvas.width, lines.length * COMMAND_LINE_HEIGHT), labels)

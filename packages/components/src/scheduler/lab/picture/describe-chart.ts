@@ -1,26 +1,37 @@
-import type { LabNode } from '#scenes/frames'
+import type { Translate } from '#client/translate'
+import type { LabPod } from './describe-pods.ts'
 import type { LabChart, LabContext } from './lab-context.ts'
-import { formatNodeLabel } from './node-tags.ts'
+import { listOccupants } from './describe-jars.ts'
+import { createLabTranslator, listWordings } from './lab-context.ts'
+import { groupByRule } from './pending-tray.ts'
 
-function describeNode({ pods }: LabChart, { name, lids, labels }: LabNode, t: LabContext['t']): string {
-  const occupants = pods.filter(({ node, state }) => node === name && state !== 'gone')
-  const facts = [
-    ...lids
-      .filter(({ isRemoved }) => !isRemoved)
-      .map(({ taint, effect }) => (taint ? `taint ${taint}:${effect}` : t('alt.cordoned'))),
-    ...labels.filter(({ value }) => value !== undefined).map(label => `label ${formatNodeLabel(label)}`),
-    t('alt.pods', { count: occupants.length, pods: occupants.map(pod => pod.name).join(', ') }),
-  ]
-
-  return t('alt.item', { name, facts: facts.join(', ') })
+function listPods(pods: readonly LabPod[]): string {
+  return pods.map(({ name, version }) => (version ? `${name} v${version}` : name)).join(', ')
 }
 
-/** What a step shows, for screen readers: its command, each node, and the pods that have a note. */
-export function describeChart(chart: LabChart, t: LabContext['t']): string {
+function describeNode(chart: LabChart, node: LabChart['nodes'][number], t: LabContext['t']): string {
+  const { name, lids, labels, note } = node
+  const running = listOccupants(chart, node).filter(({ departure }) => !departure)
+  const departed = listOccupants(chart, node).filter(({ departure }) => departure)
+  const facts = [
+    ...lids.map(({ taint, effect }) => (taint ? `taint ${taint}:${effect}` : t('alt.cordoned'))),
+    ...labels.map(({ text, isRemoved }) => (isRemoved ? t('removed', { name: `label ${text}` }) : `label ${text}`)),
+    t('alt.pods', { count: running.length, pods: listPods(running) }),
+    departed.length > 0 && t('alt.left', { count: departed.length, pods: listPods(departed) }),
+    note && listWordings(note.text)[0],
+  ]
+
+  return t('alt.item', { name, facts: facts.filter(Boolean).join(', ') })
+}
+
+/** What a step shows, for screen readers: its command, each node, and the Pending pods with their rules. */
+export function describeChart(chart: LabChart, translate: Translate): string {
+  const t = createLabTranslator(translate)
   const nodes = chart.nodes.map(node => describeNode(chart, node, t))
-  const notes = chart.pods.flatMap(({ name, note }) =>
-    note ? t('alt.item', { name, facts: note.split(' | ')[0]! }) : [],
+  const groups = groupByRule((key, params) => translate({ key: `scene.chart.${key}`, params }), chart)
+  const pending = groups.map(({ pods, texts }) =>
+    t('alt.item', { name: listPods(pods), facts: [t('pending'), ...texts.slice(0, 1)].join(', ') }),
   )
 
-  return [chart.command, [...nodes, ...notes].join(' ')].filter(Boolean).join('\n')
+  return [chart.command, [...nodes, ...pending].join(' ')].filter(Boolean).join('\n')
 }

@@ -27,7 +27,7 @@ export function listLids({ spec }: Node): LabLid[] {
 }
 
 /** Lists the lids that a node has in one state, but not in the other. */
-export function listMissingLids(node: Node, other: Node): LabLid[] {
+function listMissingLids(node: Node, other: Node): LabLid[] {
   const others = listLids(other)
   return listLids(node).filter(lid => !others.some(({ taint, effect }) => taint === lid.taint && effect === lid.effect))
 }
@@ -36,7 +36,7 @@ export function listChangedLabels({ metadata: before }: Node, { metadata: after 
   return Object.keys({ ...before.labels, ...after.labels }).filter(key => before.labels?.[key] !== after.labels?.[key])
 }
 
-function formatLabel(key: string, value?: string): string {
+export function formatLabel(key: string, value?: string): string {
   return stripPrefix(key) + (value ? `=${value}` : '')
 }
 

@@ -1,7 +1,8 @@
 /** Chooses what all steps of a lab show of the nodes, and describes them for one step. */
 import type { Node, Pod } from '#cluster/objects'
-import type { LabNode, LabPod } from '#scenes/frames'
-import type { LabPlan, PlannedChange } from './plan-steps.ts'
+import type { LabNode, NodeResource } from '#scenes/frames'
+import type { Obstacle } from './find-obstacles.ts'
+import type { LabDecision, LabPlan, PlannedChange } from './plan-steps.ts'
 import { parseQuantity } from '#cluster/quantity'
 import { createPodInfo } from '#cluster/scheduler'
 import { shortenNames } from '#scenes/frames'
@@ -9,9 +10,10 @@ import { comparePreferredLabels, compareRequiredLabels } from '../../script/comp
 import { MAX_NAME_LENGTH } from '../../script/describe-decision.ts'
 import { convertAmount } from '../../script/describe-resources.ts'
 import { stripPrefix } from '../../script/scheduler-filters.ts'
-import { RESOURCES_FIT } from '../../script/scheduler-plugins.ts'
+import { findDecidingAdvantage, getChosenNode, RESOURCES_FIT } from '../../script/scheduler-plugins.ts'
 import { MAX_DRAWN_NODES, selectNodes } from '../../script/select-nodes.ts'
-import { compareNodes, findNode, listChangedLabels, listLids, listMissingLids } from './compare-nodes.ts'
+import { compareNodes, findNode, formatLabel, listChangedLabels, listLids } from './compare-nodes.ts'
+import { createPhrase } from './phrases.ts'
 
 export interface NodeView {
   /** The names of the drawn nodes. */
@@ -19,15 +21,17 @@ export interface NodeView {
   /** The keys of the labels to show. */
   labelKeys: string[]
   /** The resource that the jars hold, and its unit. */
-  resource: string
+  resource?: string
   unit: string
-  isScaled: boolean
   /** Converts from the scheduler's units. */
   convert: (amount: number, round?: (value: number) => number) => number
 }
 
 const HOSTNAME_LABEL = 'kubernetes.io/hostname'
 const MILLICORES = 1000
+/** Of a node's capacity. */
+const MIN_SHARE = 1 / 4
+const OPENINGS = ['joined', 'uncordoned', 'untainted']
 
 /** Those that a command changes come first, then the winners of the printed steps, and then those that a single decision would draw. */
 function selectDrawnNodes({ changes }: LabPlan): string[] {
@@ -61,62 +65,96 @@ function listLabelKeys({ before, after, decisions }: PlannedChange): string[] {
   return [...changed, ...read]
 }
 
+/** The resource whose free share has picked the winner, if enough of it is requested to see that. */
+function findWinningResource({ chart }: LabDecision): NodeResource | undefined {
+  const advantage = findDecidingAdvantage(chart)
+  if (advantage?.plugin !== RESOURCES_FIT) return undefined
+
+  const winner = getChosenNode(chart)
+  const decider = winner.score!.freeCpu > advantage.rival.score!.freeCpu ? 'cpu' : 'memory'
+  return [winner, advantage.rival]
+    .flatMap(({ resource, resources = [] }) => [resource, ...resources])
+    .find(
+      ({ name, request, requested, allocatable }) => name === decider && request + requested >= allocatable * MIN_SHARE,
+    )
+}
+
+function findShortage({ chart }: LabDecision): NodeResource | undefined {
+  return chart.nodes.findLast(({ rejection }) => rejection?.plugin === RESOURCES_FIT)?.resource
+}
+
 export function createNodeView(plan: LabPlan): NodeView {
   const changes = [plan.setup, ...plan.changes]
-  const shortages = changes
-    .flatMap(({ decisions }) => decisions)
-    .flatMap(({ attempt, chart }) =>
-      chart.nodes.filter(({ rejection }) => rejection?.plugin === RESOURCES_FIT).map(node => ({ attempt, node })),
-    )
   // The last page tells the story, so it shows the resource that was short last.
-  const shortage = shortages.at(-1)
-  const { name: resource = 'cpu', unit = 'cpu' } = shortage?.node.resource ?? {}
+  const decisive =
+    changes.flatMap(({ decisions }) => decisions).findLast(findShortage) ??
+    plan.changes.flatMap(({ decisions }) => decisions).findLast(findWinningResource)
+  const { name: resource, unit = 'cpu' } = (decisive && (findShortage(decisive) ?? findWinningResource(decisive))) ?? {}
 
   return {
     drawn: selectDrawnNodes(plan),
     labelKeys: [...new Set(changes.flatMap(listLabelKeys))].filter(key => key !== HOSTNAME_LABEL),
     resource,
     unit,
-    isScaled: shortage !== undefined,
     convert: (amount, round) =>
-      shortage ? convertAmount(shortage.attempt.decision, resource, amount, round) : amount / MILLICORES,
+      decisive && resource ? convertAmount(decisive.attempt.decision, resource, amount, round) : amount / MILLICORES,
   }
 }
 
-export function getPodAmount(pod: Pod, { resource, convert }: NodeView): number {
+export function getPodAmount(pod: Pod, { resource = 'cpu', convert }: NodeView): number {
   return convert(resource === 'pods' ? 1 : (createPodInfo(pod).requests.real[resource] ?? 0))
 }
 
-function getAllocatable({ status }: Node, { resource, convert }: NodeView): number {
+function getAllocatable({ status }: Node, { resource = 'cpu', convert }: NodeView): number {
   const amount = Number(parseQuantity(status?.allocatable?.[resource] ?? 0).nano) / 1e9
   return convert(Math.round(resource === 'cpu' ? amount * MILLICORES : amount), Math.floor)
 }
 
-export function describeNodes({ before, after }: PlannedChange, pods: readonly LabPod[], view: NodeView): LabNode[] {
+/** `versions` has the node before each change, and last as it is now. A label that it has lost keeps its last value. */
+function listLabels(versions: readonly Node[], { labelKeys }: NodeView): LabNode['labels'] {
+  const node = versions.at(-1)!
+  const changedKeys = listChangedLabels(versions.at(-2) ?? node, node)
+
+  return labelKeys.flatMap(key => {
+    const value = versions.map(({ metadata }) => metadata.labels?.[key]).findLast(other => other !== undefined)
+    const isRemoved = node.metadata.labels?.[key] === undefined
+    return value === undefined ? [] : { text: formatLabel(key, value), isChanged: changedKeys.includes(key), isRemoved }
+  })
+}
+
+/** The picture of a node doesn't show what it has lost, so a note does. */
+function findNote(name: string, { before, after }: PlannedChange, obstacles: readonly Obstacle[]): LabNode['note'] {
+  const obstacle = obstacles.find(({ node }) => node === name)
+  if (obstacle) return { text: createPhrase(`node.${obstacle.kind}`, obstacle.params), isObstacle: true }
+
+  const change = compareNodes(before.nodes, after.nodes).find(
+    ({ node, kind }) => node === name && OPENINGS.includes(kind),
+  )
+  return change && { text: createPhrase(`node.${change.kind}`), isObstacle: false }
+}
+
+/** Describes the drawn nodes after the last of `changes`. */
+export function describeNodes(
+  changes: readonly PlannedChange[],
+  obstacles: readonly Obstacle[],
+  view: NodeView,
+): LabNode[] {
+  const change = changes.at(-1)!
+  const states = [...changes.map(({ before }) => before), change.after]
   const shortNames = shortenNames(view.drawn, MAX_NAME_LENGTH)
 
   return view.drawn.flatMap((name, index) => {
-    const node = findNode(after.nodes, name)
+    const versions = states.flatMap(({ nodes }) => findNode(nodes, name) ?? [])
+    const node = versions.at(-1)
     if (!node) return []
-
-    const old = findNode(before.nodes, name) ?? node
-    const changedKeys = listChangedLabels(old, node)
-    const removed = listMissingLids(node, old).length > 0 ? [] : listMissingLids(old, node)
-    const occupants = pods.filter(pod => pod.node === name && pod.state !== 'gone')
 
     return {
       name,
       label: shortNames[index]!,
       allocatable: getAllocatable(node, view),
-      requested: Math.round(occupants.reduce((sum, { amount }) => sum + amount, 0) * MILLICORES) / MILLICORES,
-      lids: [...listLids(node), ...removed.map(lid => ({ ...lid, isRemoved: true }))],
-      labels: view.labelKeys
-        .map(key => ({
-          name: stripPrefix(key),
-          value: node.metadata.labels?.[key],
-          isChanged: changedKeys.includes(key),
-        }))
-        .filter(({ value, isChanged }) => value !== undefined || isChanged),
+      lids: listLids(node),
+      labels: listLabels(versions, view),
+      note: findNote(name, change, obstacles),
     }
   })
 }

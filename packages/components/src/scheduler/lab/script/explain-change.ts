@@ -2,12 +2,14 @@
 import type { Phrase, SchedulingChart, Text } from '#scenes/frames'
 import type { NodeChange } from './compare-nodes.ts'
 import type { Departure, PodChanges } from './list-pod-changes.ts'
+import type { GetVersion } from './number-versions.ts'
 import type { ObservedPod } from './observe-scheduler.ts'
 import type { PlannedChange } from './plan-steps.ts'
 import { compareNodes } from './compare-nodes.ts'
+import { explainObstacles, explainRollout, explainStaying, explainVersions, explainWaiting } from './explain-outcome.ts'
 import { findOnlyLabelRule } from './find-only-label-rule.ts'
 import { findPod } from './list-pod-changes.ts'
-import { findController } from './name-pods.ts'
+import { findController, isGated } from './name-pods.ts'
 import { createPhrase, describePods, joinSentences, listNames } from './phrases.ts'
 
 /** More don't fit in a caption. */
@@ -31,12 +33,6 @@ function explainDepartures(departures: readonly Departure[]): Phrase[] {
       node: pods[0]!.nodeName ?? '',
     })
   })
-}
-
-function explainStaying({ staying }: PodChanges): Phrase[] {
-  return [...new Set(staying.map(({ reason }) => reason))].map(reason =>
-    createPhrase(`change.stays.${reason}`, describePods(staying.filter(pod => pod.reason === reason))),
-  )
 }
 
 function explainPodLabels({ command, before, after }: PlannedChange): Phrase[] {
@@ -66,7 +62,9 @@ function explainCreated({ decisions }: PlannedChange, { created, departures, rep
 
   const params = describePods(created)
   const chart = decisions.find(({ attempt }) => attempt.subject.uid === first.uid)?.chart
-  if (!chart) return [createPhrase(first.nodeName ? 'change.node-name' : 'change.unscheduled', params)]
+  if (isGated(first.pod)) return [createPhrase('change.gated', params)]
+  if (!chart) return [createPhrase(first.nodeName ? 'change.node-name' : 'change.other-scheduler', params)]
+
   const isReplacing = departures.some(({ isImmediate }) => isImmediate) && created.every(({ uid }) => replaced.has(uid))
   if (isReplacing) return [createPhrase('change.replaced', params)]
 
@@ -77,12 +75,6 @@ function explainCreated({ decisions }: PlannedChange, { created, departures, rep
   return field ? [sentence, createPhrase('change.field', { ...params, ...field })] : [sentence]
 }
 
-/** Names the pods that are still Pending after the change. */
-export function explainWaiting({ after }: PlannedChange, except: readonly ObservedPod[]): Phrase[] {
-  const waiting = after.pods.filter(pod => !pod.nodeName && !findPod(except, pod))
-  return waiting.length > 0 ? [createPhrase('change.waiting', describePods(waiting))] : []
-}
-
 function explainNoChange({ command, after }: PlannedChange): Phrase {
   if (command) return createPhrase('change.none')
 
@@ -90,20 +82,24 @@ function explainNoChange({ command, after }: PlannedChange): Phrase {
   return createPhrase('change.start', { count, nodes: after.nodes.length })
 }
 
-export function explainChange(change: PlannedChange, pods: PodChanges): Text {
+export function explainChange(change: PlannedChange, pods: PodChanges, getVersion: GetVersion): Text {
   const isOutcome = change.decisions.length === 0
   const nodeChanges = compareNodes(change.before.nodes, change.after.nodes)
   const departures = pods.departures.filter(({ isImmediate, cause }) => isImmediate || isOutcome || cause === 'expired')
 
   const effects = [
     ...explainPodLabels(change),
+    ...(pods.ungated.length > 0 ? [createPhrase('change.ungated', describePods(pods.ungated))] : []),
+    ...explainRollout(change, getVersion),
     ...explainDepartures(departures),
+    ...(change.refused?.length ? explainObstacles(change) : []),
     ...explainStaying(pods),
     ...explainCreated(change, pods),
   ]
   const sentences = nodeChanges.length > 0 ? [explainNodes(nodeChanges, effects.length === 0), ...effects] : effects
   if (sentences.length === 0) sentences.push(explainNoChange(change))
-  if (isOutcome) sentences.push(...explainWaiting(change, pods.created))
+  if (isOutcome && !change.refused?.length) sentences.push(...explainObstacles(change))
+  if (isOutcome) sentences.push(...explainVersions(change, getVersion), ...explainWaiting(change, pods.created))
 
   return joinSentences(sentences.slice(0, MAX_SENTENCES))
 }

@@ -1,5 +1,5 @@
-/** Says why a pod went to its node or still waits: in a caption, and in a few words for the list of pods. */
-import type { Phrase, Text } from '#scenes/frames'
+/** Says why a pod went to its node or still waits. */
+import type { CandidateNode, Phrase, SchedulingChart } from '#scenes/frames'
 import type { DecisionChart } from '../../script/describe-decision.ts'
 import type { NodeChange } from './compare-nodes.ts'
 import type { Caption } from './phrases.ts'
@@ -7,7 +7,7 @@ import type { LabDecision } from './plan-steps.ts'
 import { explainRejections } from '../../script/explain-rejections.ts'
 import { describeWin } from '../../script/explain-win.ts'
 import { dropHash } from '../../script/label-pods.ts'
-import { findRejectionCause, getUncutName, NODE_UNSCHEDULABLE, stripPrefix } from '../../script/scheduler-filters.ts'
+import { FILTER_ORDER, findRejectionCause, getUncutName, NODE_UNSCHEDULABLE } from '../../script/scheduler-filters.ts'
 import { getChosenNode, listFeasibleNodes, NODE_AFFINITY, TAINT_TOLERATION } from '../../script/scheduler-plugins.ts'
 import { compareNodes } from './compare-nodes.ts'
 import { findOnlyLabelRule } from './find-only-label-rule.ts'
@@ -15,13 +15,11 @@ import { findPod } from './list-pod-changes.ts'
 import { findController } from './name-pods.ts'
 import { createPhrase, describePods } from './phrases.ts'
 
-interface Explanation extends Caption {
-  note: Text
-}
-
 const MAX_REASONS = 2
 /** A Pending pod has no winner to explain, which leaves room for one more. */
 const MAX_PENDING_REASONS = 3
+/** In characters. A longer pod name leaves no room for what the picture shows anyway. */
+const MAX_SHORT_NAME = 16
 
 /** The change to a node that lifts each filter's rejection. */
 const REMEDIES: Readonly<Record<string, readonly NodeChange['kind'][]>> = {
@@ -41,33 +39,40 @@ function selectCheckedNodes(decision: LabDecision): DecisionChart {
   return { ...decision.chart, nodes: decision.chart.nodes.filter(({ name }) => !pinned || name === pinned) }
 }
 
-function explainPending(decision: LabDecision): Explanation {
+function explainPending(decision: LabDecision): Caption {
   const chart = selectCheckedNodes(decision)
-  const causes = chart.nodes.flatMap(node => findRejectionCause(chart, node) ?? [])
-  const shared = causes.every(({ id }) => id === causes[0]!.id) ? causes[0] : undefined
-  const note = createPhrase('note.pending', {
-    cause: shared?.rule?.kind ?? shared?.plugin ?? 'mixed',
-    resource: stripPrefix(shared?.resource ?? '').replace('ephemeral-', ''),
-    count: causes.length,
-  })
-
-  const { reasons } = explainRejections(chart, MAX_PENDING_REASONS)
+  const label = findOnlyLabelRule(chart.pod)
+  const lacksLabel =
+    label && !findPinnedNode(decision) && chart.nodes.every(({ rejection }) => rejection?.plugin === NODE_AFFINITY)
+  const reasons = lacksLabel
+    ? createPhrase('outcome.no-label', { label })
+    : explainRejections(chart, MAX_PENDING_REASONS).reasons
   const params = { ...describePods([decision.attempt.subject, ...decision.alike]), reasons }
-  return { caption: decision.previous ? 'still-pending' : 'pending', params, note }
+  return { caption: decision.previous ? 'still-pending' : 'pending', params }
 }
 
-function explainPreemption({ attempt: { subject, victims }, chart }: LabDecision): Explanation {
+/** Keeps only the node that passed the most filters, since the rule that rejected it is what holds the pod back. */
+export function selectLastRejection(decision: LabDecision): SchedulingChart {
+  const chart = selectCheckedNodes(decision)
+  const getRank = ({ rejection }: CandidateNode) => FILTER_ORDER.indexOf(rejection?.plugin ?? '')
+  const nodes = chart.nodes.toSorted((a, b) => getRank(b) - getRank(a)).slice(0, 1)
+
+  return {
+    ...chart,
+    stage: 'filter',
+    pod: { ...chart.pod, name: '' },
+    nodes: nodes.map(node => ({ ...node, occupants: undefined, replicas: undefined })),
+  }
+}
+
+function explainPreemption({ attempt: { subject, victims }, chart }: LabDecision): Caption {
   const node = getUncutName(chart.nodes.find(({ name }) => name === victims[0]!.nodeName)!)
   const priorities = {
     priority: subject.pod.spec.priority ?? 0,
     lower: Math.max(...victims.map(({ pod }) => pod.spec.priority ?? 0)),
   }
 
-  return {
-    caption: 'preempts',
-    params: { ...describePods(victims), ...priorities, node },
-    note: createPhrase('note.preempts', priorities),
-  }
+  return { caption: 'preempts', params: { ...describePods(victims), ...priorities, node } }
 }
 
 /** What has changed on the chosen node since it rejected the pod. */
@@ -92,49 +97,39 @@ function findRetryCause({ attempt, chart }: LabDecision, previous: LabDecision):
   return left.length > 0 ? createPhrase('retry.left', { ...describePods(left), node }) : undefined
 }
 
-function explainScores(chart: DecisionChart): Explanation {
+function explainScores(chart: DecisionChart): Caption {
   const { outcome, reasons } = explainRejections(chart, 1)
   const rejected = chart.nodes.filter(node => node.rejection)
   const hasOneCause = new Set(rejected.map(node => findRejectionCause(chart, node)!.id)).size === 1
-  const hasRejections = outcome === 'explained' && hasOneCause
+  const hasRejections = outcome === 'explained' && hasOneCause && dropHash(chart.pod.name).length <= MAX_SHORT_NAME
   const win = describeWin(chart, hasRejections ? getUncutName(getChosenNode(chart)) : undefined)
   const caption = win.outcome === 'equal' ? 'tied' : 'scored'
 
-  return {
-    caption,
-    params: { ...win, reasons, filtered: hasRejections ? 'yes' : 'no' },
-    note: createPhrase(`note.${caption}`),
-  }
+  return { caption, params: { ...win, reasons, filtered: hasRejections ? 'yes' : 'no' } }
 }
 
-function explainChoice(decision: LabDecision): Explanation {
+function explainChoice(decision: LabDecision): Caption {
   const { chart } = decision
-  if (findPinnedNode(decision)) return { caption: 'daemon', params: {}, note: createPhrase('note.daemon') }
+  if (findPinnedNode(decision)) return { caption: 'daemon', params: {} }
   if (listFeasibleNodes(chart.nodes).length > 1) return explainScores(chart)
 
   const { taint } = getChosenNode(chart)
   const isKeptOffOthers = chart.nodes.every(({ rejection }) => !rejection || rejection.plugin === TAINT_TOLERATION)
-  if (taint?.outcome === 'tolerated' && isKeptOffOthers)
-    return {
-      caption: 'tolerated',
-      params: {},
-      note: createPhrase('note.tolerates', { taint: stripPrefix(taint.name) }),
-    }
+  if (taint?.outcome === 'tolerated' && isKeptOffOthers) return { caption: 'tolerated', params: {} }
 
   const rule = findOnlyLabelRule(chart.pod)
   const rejections = chart.nodes.flatMap(({ rejection }) => rejection ?? [])
   if (rule && rejections.every(({ plugin }) => plugin === NODE_AFFINITY))
-    return { caption: 'matched', params: { rule }, note: createPhrase('note.matches', { rule }) }
+    return { caption: 'matched', params: { rule } }
 
-  return { caption: 'only', params: explainRejections(chart, MAX_REASONS), note: createPhrase('note.only') }
+  return { caption: 'only', params: explainRejections(chart, MAX_REASONS) }
 }
 
-function explainBinding(decision: LabDecision, replaced?: string): Explanation {
+function explainBinding(decision: LabDecision): Caption {
   const { attempt, chart, previous } = decision
   const choice = explainChoice(decision)
   const params = { ...choice.params, node: getUncutName(getChosenNode(chart)) }
-  const origin = replaced === dropHash(attempt.subject.name) ? 'note.recreated' : 'note.replaces'
-  if (!previous) return { ...choice, params, note: replaced ? createPhrase(origin, { replaced }) : choice.note }
+  if (!previous) return { ...choice, params }
 
   const victims = previous.attempt.victims.filter(({ nodeName }) => nodeName === chart.chosen)
   if (victims.length > 0) {
@@ -142,17 +137,15 @@ function explainBinding(decision: LabDecision, replaced?: string): Explanation {
     return {
       caption: 'preempted',
       params: { ...params, ...preempted, priority: attempt.subject.pod.spec.priority ?? 0 },
-      note: createPhrase('note.preempted', preempted),
     }
   }
 
-  const note = createPhrase('note.retried', { count: attempt.count })
   const cause = findRetryCause(decision, previous)
-  if (!cause) return { ...choice, params, note }
+  if (!cause) return { ...choice, params }
 
   const isOnly = listFeasibleNodes(chart.nodes).length === 1
   const win = isOnly ? { outcome: 'only', reason: '' } : describeWin(chart)
-  return { caption: 'retried', params: { ...params, ...win, cause }, note }
+  return { caption: 'retried', params: { ...params, ...win, cause } }
 }
 
 /** Recalls a preemption or a successful retry, if the command's last decision is only its aftermath. */
@@ -169,13 +162,13 @@ export function recallMainDecision(earlier: readonly LabDecision[], last: LabDec
 }
 
 /** `replaced` is the name of the pod that this one replaces. */
-export function explainLabDecision(decision: LabDecision, replaced?: string): Explanation {
+export function explainLabDecision(decision: LabDecision, replaced?: string): Caption {
   const { decision: result, subject, victims } = decision.attempt
   const pod = dropHash(subject.name)
-  const old = replaced && dropHash(replaced)
+  const old = replaced && pod.length <= MAX_SHORT_NAME ? dropHash(replaced) : undefined
 
   const explainFailure = victims.length > 0 ? explainPreemption : explainPending
-  const explanation = result.schedulable ? explainBinding(decision, old) : explainFailure(decision)
+  const explanation = result.schedulable ? explainBinding(decision) : explainFailure(decision)
   const origin = old && createPhrase(old === pod ? 'recreated' : 'replacement', { pod, replaced: old })
 
   return { ...explanation, params: { ...explanation.params, pod, subject: origin || pod } }

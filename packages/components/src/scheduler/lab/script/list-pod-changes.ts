@@ -1,12 +1,13 @@
 /** Finds the pods that a change creates and removes, and why. */
+import type { LabPod } from '#scenes/frames'
 import type { ObservedPod } from './observe-scheduler.ts'
 import type { RecordedChange } from './record-lab.ts'
 import { compareNodes } from './compare-nodes.ts'
 import { findEvictionDelay } from './find-eviction-delay.ts'
-import { findController } from './name-pods.ts'
+import { findController, isGated } from './name-pods.ts'
 
 export interface Departure extends ObservedPod {
-  cause: 'preempted' | 'drained' | 'tainted' | 'expired' | 'deleted' | 'completed' | 'failed'
+  cause: NonNullable<LabPod['departure']>
   /** The preempting pod, the seconds of a toleration, or the kubelet's reason. */
   detail: string
   /** Whether it is the command's immediate effect. */
@@ -15,13 +16,15 @@ export interface Departure extends ObservedPod {
 
 /** A pod that is still on its node after a drain or a NoExecute taint. */
 interface StayingPod extends ObservedPod {
-  reason: 'tolerant' | 'daemon' | 'budget'
+  reason: 'tolerant' | 'daemon'
 }
 
 export interface PodChanges {
   staying: StayingPod[]
   /** Those that the controllers create at once. */
   created: ObservedPod[]
+  /** Those that have lost their last scheduling gate. */
+  ungated: ObservedPod[]
   departures: Departure[]
   /** The name of the pod that each new one replaces, by UID. */
   replaced: Map<string, string>
@@ -57,7 +60,7 @@ function listDepartures(change: RecordedChange, known: readonly ObservedPod[]): 
     })
 }
 
-function listStayingPods({ command, before, after, isBlocked }: RecordedChange): StayingPod[] {
+function listStayingPods({ command, before, after }: RecordedChange): StayingPod[] {
   const words = command?.verb === 'drain' ? command.line.split(/[\s/]/) : []
   const tainted = compareNodes(before.nodes, after.nodes).filter(
     ({ kind, effect }) => kind === 'tainted' && effect === 'NoExecute',
@@ -67,14 +70,13 @@ function listStayingPods({ command, before, after, isBlocked }: RecordedChange):
     .filter(pod => findPod(before.pods, pod)?.nodeName)
     .flatMap((pod): StayingPod[] => {
       if (tainted.some(({ node }) => node === pod.nodeName)) return [{ ...pod, reason: 'tolerant' }]
-      if (!words.includes(pod.nodeName!)) return []
-      if (findController(pod.pod)?.kind === 'DaemonSet') return [{ ...pod, reason: 'daemon' }]
-      return isBlocked ? [{ ...pod, reason: 'budget' }] : []
+      const isSkipped = words.includes(pod.nodeName!) && findController(pod.pod)?.kind === 'DaemonSet'
+      return isSkipped ? [{ ...pod, reason: 'daemon' }] : []
     })
 }
 
 /** The same for all pods of a workload, also across a Deployment's ReplicaSets. */
-function getWorkloadId({ pod }: ObservedPod): string | undefined {
+export function getWorkloadId({ pod }: ObservedPod): string | undefined {
   const controller = findController(pod)
   const hash = pod.metadata.labels?.['pod-template-hash']
   return controller && `${pod.metadata.namespace}/${controller.kind}/${controller.name.replace(`-${hash}`, '')}`
@@ -113,9 +115,13 @@ export function listPodChanges(change: RecordedChange): PodChanges {
     !before.pods.some(old => getPodId(old) === getPodId(pod)) &&
     !departures.some(({ name, cause }) => cause === 'preempted' && name === replaced.get(pod.uid))
 
-  return { created: added.filter(isImmediate), departures, replaced, staying: listStayingPods(change) }
+  const ungated = after.pods.filter(
+    ({ uid, pod }) => !isGated(pod) && before.pods.some(old => old.uid === uid && isGated(old.pod)),
+  )
+
+  return { created: added.filter(isImmediate), ungated, departures, replaced, staying: listStayingPods(change) }
 }
 
-export function getPodId({ name, pod }: ObservedPod): string {
+function getPodId({ name, pod }: ObservedPod): string {
   return `${pod.metadata.namespace}/${name}`
 }

@@ -15,6 +15,10 @@ export function findController({ metadata }: Pod): NonNullable<Pod['metadata']['
   return metadata.ownerReferences?.find(({ controller }) => controller)
 }
 
+export function isGated({ spec }: Pod): boolean {
+  return Boolean(spec.schedulingGates?.length)
+}
+
 export function assignName(names: PodNames, pod: Pod): void {
   const { name, generateName, labels } = pod.metadata
   if (names.has(name!)) return

@@ -1,6 +1,7 @@
 /** Chooses which of the scheduler's cycles get a step. */
 import type { Warn } from '#scenes/input'
 import type { DecisionChart } from '../../script/describe-decision.ts'
+import type { Obstacle } from './find-obstacles.ts'
 import type { LabAttempt, ObservedPod } from './observe-scheduler.ts'
 import type { RecordedChange, RecordedLab } from './record-lab.ts'
 import { MAX_LAB_STEPS } from '#scenes/slide'
@@ -8,6 +9,7 @@ import { STEP_LIMIT_NOTICE } from '../../input/scheduler-notices.ts'
 import { describeRecord } from '../../script/describe-decision.ts'
 import { findRejectionCause } from '../../script/scheduler-filters.ts'
 import { findNode } from './compare-nodes.ts'
+import { listHeldPods, listObstacles } from './find-obstacles.ts'
 import { findController } from './name-pods.ts'
 
 export interface LabDecision {
@@ -22,6 +24,8 @@ export interface LabDecision {
 
 export interface PlannedChange extends RecordedChange {
   decisions: LabDecision[]
+  /** Those that remain after it. */
+  obstacles: Obstacle[]
 }
 
 export interface LabPlan {
@@ -94,10 +98,12 @@ function limitSteps(changes: readonly PlannedChange[], warn: Warn): void {
 
 export function planSteps(lab: RecordedLab, warn: Warn): LabPlan {
   const latest = new Map<string, LabDecision>()
-  const [setup, ...changes] = [lab.setup, ...lab.changes].map(change => ({
-    ...change,
-    decisions: listDecisions(change, latest),
-  }))
+  let held: ObservedPod[] = []
+
+  const [setup, ...changes] = [lab.setup, ...lab.changes].map(change => {
+    held = listHeldPods(change.after, [...held.map(({ pod }) => pod.metadata.name!), ...(change.refused ?? [])])
+    return { ...change, decisions: listDecisions(change, latest), obstacles: listObstacles(change.after, held) }
+  })
 
   limitSteps(changes, warn)
   return { setup: setup!, changes }

@@ -1,79 +1,103 @@
 /** Follows each pod through a lab's steps. A step changes only the pods that it is about. */
-import type { LabPod, Text } from '#scenes/frames'
+import type { LabPod, SchedulingChart } from '#scenes/frames'
 import type { NodeView } from './describe-nodes.ts'
 import type { Departure } from './list-pod-changes.ts'
+import type { GetVersion } from './number-versions.ts'
 import type { ObservedPod } from './observe-scheduler.ts'
 import type { LabDecision } from './plan-steps.ts'
-import { dropHash } from '../../script/label-pods.ts'
 import { getPodAmount } from './describe-nodes.ts'
-import { findPod, getPodId } from './list-pod-changes.ts'
+import { explainLabDecision, selectLastRejection } from './explain-lab-decision.ts'
+import { findPod } from './list-pod-changes.ts'
+import { isGated } from './name-pods.ts'
 import { createPhrase } from './phrases.ts'
 
 export interface PodList {
   view: NodeView
-  /** By ID, in the order of their first appearance. */
-  entries: Map<string, { uid: string; pod: LabPod }>
+  getVersion: GetVersion
+  /** By UID, in the order in which they came to their nodes. */
+  pods: Map<string, LabPod>
+  rejections: SchedulingChart[]
 }
 
-export function listPods({ entries }: PodList): LabPod[] {
-  return [...entries.values()].map(({ pod }) => pod)
+/** These leave an outline for the rest of the lab. Any other departure leaves one until the next command. */
+const EVICTIONS: readonly LabPod['departure'][] = ['drained', 'preempted', 'tainted', 'expired']
+
+/** Why the scheduler doesn't look at a pod. */
+function explainUnscheduled({ pod, nodeName }: ObservedPod): LabPod['note'] {
+  if (isGated(pod)) return createPhrase('note.gated')
+  return nodeName || pod.spec.schedulerName === 'default-scheduler' ? undefined : createPhrase('note.other-scheduler')
 }
 
-export function updatePod({ entries, view }: PodList, observed: ObservedPod, changes: Partial<LabPod> = {}): void {
-  const id = getPodId(observed)
-  const known = entries.get(id)
-  const pod: LabPod =
-    known?.uid === observed.uid
-      ? known.pod
-      : {
-          id,
-          name: observed.name,
-          state: observed.nodeName ? 'bound' : 'pending',
-          node: observed.nodeName,
-          arrival: changes.changedAt ?? -1,
-          amount: getPodAmount(observed.pod, view),
-        }
+export function updatePod(list: PodList, observed: ObservedPod, changes: Partial<LabPod> = {}): void {
+  const { uid: id, name, nodeName: node, pod } = observed
+  const known = list.pods.get(id) ?? {
+    id,
+    name,
+    state: node ? 'bound' : 'pending',
+    node,
+    amount: getPodAmount(pod, list.view),
+    note: explainUnscheduled(observed),
+    ...list.getVersion(observed),
+  }
 
-  entries.set(id, { uid: observed.uid, pod: { ...pod, ...changes } })
+  list.pods.set(id, { ...known, ...changes })
 }
 
-/** Does nothing if the pod has already left, or a StatefulSet has replaced it. */
-export function showDeparture(list: PodList, departure: Departure, changedAt: number): void {
-  const known = list.entries.get(getPodId(departure))
-  if (known && (known.uid !== departure.uid || ['terminating', 'gone'].includes(known.pod.state))) return
+export function showDeparture(list: PodList, departure: Departure): void {
+  const { cause, nodeName: node, uid } = departure
+  if (list.pods.get(uid)?.departure) return
 
-  const { cause, detail, nodeName } = departure
-  const isGone = !nodeName || cause === 'completed' || cause === 'failed'
-  const note = createPhrase(`note.left.${cause}`, { detail: dropHash(detail), node: nodeName ?? '' })
-  updatePod(list, departure, { state: isGone ? 'gone' : 'terminating', note, hasFailed: cause === 'failed', changedAt })
+  const isGone = !node || cause === 'completed' || cause === 'failed'
+  updatePod(list, departure, {
+    state: isGone ? 'gone' : 'terminating',
+    node,
+    departure: cause,
+    note: undefined,
+    rejection: undefined,
+  })
 }
 
 /** A pod that is no longer among `present` frees its node's resources. */
-export function removeMissingPods({ entries }: PodList, present: readonly ObservedPod[]): void {
-  for (const entry of entries.values()) {
-    if (entry.pod.state === 'terminating' && !present.some(({ uid }) => uid === entry.uid))
-      entry.pod = { ...entry.pod, state: 'gone' }
+export function removeMissingPods({ pods }: PodList, present: readonly ObservedPod[]): void {
+  for (const [id, pod] of pods) {
+    if (pod.state === 'terminating' && !present.some(({ uid }) => uid === id)) pods.set(id, { ...pod, state: 'gone' })
   }
 }
 
+export function forgetDeletedPods({ pods }: PodList): void {
+  for (const [id, { state, departure }] of pods) {
+    if (state === 'gone' && !EVICTIONS.includes(departure)) pods.delete(id)
+  }
+}
+
+export function explainFailure({ rejections }: PodList, decision: LabDecision): Pick<LabPod, 'note' | 'rejection'> {
+  if (decision.attempt.victims.length > 0)
+    return { note: createPhrase('note.preempts', explainLabDecision(decision).params), rejection: undefined }
+
+  // Replicas share one, which keeps the frames small.
+  const rejection = selectLastRejection(decision)
+  if (JSON.stringify(rejection) !== JSON.stringify(rejections.at(-1))) rejections.push(rejection)
+  return { note: undefined, rejection: rejections.length - 1 }
+}
+
 /** Brings the list up to the scheduler's view in that cycle, so that the jars hold what it counted. */
-export function showDecision(
-  list: PodList,
-  { attempt }: LabDecision,
-  departures: readonly Departure[],
-  { note, changedAt }: { note: Text; changedAt: number },
-): void {
-  const { pods, victims, subject, decision } = attempt
+export function showDecision(list: PodList, decision: LabDecision, departures: readonly Departure[]): void {
+  const { pods, victims, subject } = decision.attempt
   const hasStartedToLeave = (departure: Departure) => {
     const seen = findPod(pods, departure)
-    const isListed = list.entries.get(getPodId(departure))?.uid === departure.uid
-    return seen ? seen.pod.metadata.deletionTimestamp || findPod(victims, seen) : isListed && departure.nodeName
+    return seen ? seen.pod.metadata.deletionTimestamp || findPod(victims, seen) : list.pods.has(departure.uid)
   }
 
-  for (const departure of departures.filter(hasStartedToLeave)) showDeparture(list, departure, changedAt)
+  for (const departure of departures.filter(hasStartedToLeave)) showDeparture(list, departure)
   removeMissingPods(list, pods)
 
-  const node = decision.chosen
-  const hasFailed = !node && victims.length === 0
-  updatePod(list, subject, { state: node ? 'bound' : 'pending', node, note, hasFailed, changedAt, arrival: changedAt })
+  const node = decision.attempt.decision.chosen
+  if (node) {
+    list.pods.delete(subject.uid)
+    updatePod(list, { ...subject, nodeName: node })
+    return
+  }
+
+  const reason = explainFailure(list, decision)
+  for (const pod of [subject, ...decision.alike]) updatePod(list, pod, { state: 'pending', node: undefined, ...reason })
 }

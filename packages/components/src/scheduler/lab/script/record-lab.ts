@@ -1,5 +1,5 @@
 /** Runs a lab on an ordinary simulated cluster, and records what each command changes. */
-import type { KubernetesObject, Node, Pod } from '#cluster/objects'
+import type { KubernetesObject, Node, Pod, PodDisruptionBudget } from '#cluster/objects'
 import type { Simulation } from '#cluster/simulation'
 import type { CommandResult, CommandRunner } from '../../../commands/command-runner.ts'
 import type { InputWarn } from '../../input/input-warn.ts'
@@ -17,25 +17,27 @@ import {
   tolerateNoExecuteTaints,
   withPriorityClass,
 } from '../../script/build-cluster.ts'
+import { maskError } from '../input/mask-values.ts'
 import { SUPPORTED_COMMANDS } from '../input/read-command.ts'
 import { findEvictionDelay } from './find-eviction-delay.ts'
 import { expandNames } from './name-pods.ts'
 import { observeScheduler } from './observe-scheduler.ts'
 import { startNewKubelets, startNodes } from './start-nodes.ts'
 
-interface LabState {
+export interface LabState {
   nodes: Node[]
   /** Those that run or wait. */
   pods: ObservedPod[]
   /** Those that have completed, or that their kubelet has rejected. */
   finished: ObservedPod[]
+  budgets: PodDisruptionBudget[]
 }
 
 /** A command, or the creation of `pod` or `pods`, with all its effects. */
 export interface RecordedChange extends Observation {
   command?: LabCommand
-  /** Whether a disruption budget has refused one of the command's evictions. */
-  isBlocked?: boolean
+  /** The pods whose eviction a disruption budget has refused, by the names that the API server has. */
+  refused?: string[]
   before: LabState
   after: LabState
   /** Each pod's node afterwards, by its shown name. Null if it is Pending. */
@@ -67,6 +69,8 @@ interface Recorder {
 
 /** Longer than the scheduler's longest backoff. */
 const QUIET_SECONDS = 12
+/** A rollout pauses for a new pod's readiness probe and `minReadySeconds`. */
+const ROLLOUT = { verbs: ['set', 'rollout'], quietSeconds: 90 }
 /** A pod that tolerates a taint for longer stays on its node. */
 const MAX_WAIT_SECONDS = 600
 const RE_UNMODELLED_FIELD = /not modelled: ([^\s:]+)/
@@ -94,14 +98,15 @@ function readState({ cluster, observer }: Recorder, nodeOrder: readonly Node[]):
     nodes: list<Node>(cluster, 'nodes').sort((a, b) => getRank(a) - getRank(b)),
     pods: observer.listPods(),
     finished: list<Pod>(cluster, 'pods').filter(isFinishedPod).map(observe),
+    budgets: list<PodDisruptionBudget>(cluster, 'poddisruptionbudgets'),
   }
 }
 
 /** Runs until no pod has been created, bound, started or deleted for a while. @throws SceneInputError */
-function settle({ cluster, observer }: Recorder, path: string): void {
+function settle({ cluster, observer }: Recorder, path: string, quietSeconds: number): void {
   let lastSummary = ''
 
-  for (let waited = 0, quiet = 0; quiet < QUIET_SECONDS && waited < MAX_WAIT_SECONDS; waited++) {
+  for (let waited = 0, quiet = 0; quiet < quietSeconds && waited < MAX_WAIT_SECONDS; waited++) {
     pass(cluster, 1000)
     if (list(cluster, 'pods').length > MAX_RUNNING_PODS)
       throw new SceneInputError(`${path}: more than ${MAX_RUNNING_PODS} pods would exist. Use fewer replicas`)
@@ -119,11 +124,10 @@ function settle({ cluster, observer }: Recorder, path: string): void {
 
 async function runKubectl(
   { runCommand, observer, warn }: Recorder,
-  text: string,
-  path: string,
+  { text, line, path }: Omit<LabCommand, 'verb'>,
 ): Promise<CommandResult> {
   const result = await runCommand(expandNames(text, observer.names), path)
-  checkResult(text, result, path)
+  checkResult(line, { ...result, error: result.error && maskError(result.error) }, path)
 
   for (const { message } of result.warnings) warn(path, message, RE_UNMODELLED_FIELD.exec(message)?.[1])
   return result
@@ -145,7 +149,7 @@ async function applyObjects(recorder: Recorder, objects: readonly LabObject[]): 
   for (const item of objects) {
     let manifest = {}
     blameRefusal(item.path, () => (manifest = prepareObject(recorder, item)))
-    await runKubectl(recorder, `${APPLY}\n${JSON.stringify(manifest)}`, item.path)
+    await runKubectl(recorder, { text: `${APPLY}\n${JSON.stringify(manifest)}`, line: APPLY, path: item.path })
   }
 }
 
@@ -153,18 +157,18 @@ async function applyObjects(recorder: Recorder, objects: readonly LabObject[]): 
  * Nodes change one after the other, and a real scheduler may retry a pod in between. A step shows the whole command, so
  * this scheduler waits for its last change.
  */
-async function runNodePatches(recorder: Recorder, text: string, path: string): Promise<CommandResult> {
+async function runNodePatches(recorder: Recorder, command: LabCommand): Promise<CommandResult> {
   operate(recorder.cluster, { op: 'pause', actor: SCHEDULER })
-  const result = await runKubectl(recorder, text, path)
+  const result = await runKubectl(recorder, command)
   pass(recorder.cluster, TAINT_SYNC_MS)
   operate(recorder.cluster, { op: 'resume', actor: SCHEDULER })
   return result
 }
 
 async function recordCommand(recorder: Recorder, command: LabCommand, before: LabState): Promise<RecordedChange> {
-  const { text, line, verb, path } = command
+  const { line, verb, path } = command
   const run = NODE_PATCH_VERBS.includes(verb) ? runNodePatches : runKubectl
-  const { responses } = await run(recorder, text, path)
+  const { responses } = await run(recorder, command)
 
   const names = list<Node>(recorder.cluster, 'nodes').map(({ metadata }) => metadata.name)
   if (before.nodes.some(({ metadata }) => !names.includes(metadata.name)))
@@ -172,8 +176,10 @@ async function recordCommand(recorder: Recorder, command: LabCommand, before: La
 
   startNewKubelets(recorder.cluster, path)
 
-  const isBlocked = responses.some(({ summary }) => Number(summary.status) === TOO_MANY_REQUESTS)
-  return { ...finishChange(recorder, before, path), command, isBlocked }
+  const refusals = responses.filter(({ summary }) => Number(summary.status) === TOO_MANY_REQUESTS)
+  const refused = refusals.map(({ summary }) => String(summary.name))
+  const quietSeconds = ROLLOUT.verbs.includes(verb) ? ROLLOUT.quietSeconds : QUIET_SECONDS
+  return { ...finishChange(recorder, before, path, quietSeconds), command, refused }
 }
 
 /** A workload whose pods the API server refuses has no pod, and so no step that could say why. */
@@ -186,8 +192,13 @@ function warnAboutRefusedPods({ cluster, warn, refusedWorkloads }: Recorder, pat
   }
 }
 
-function finishChange(recorder: Recorder, before: LabState, path: string): RecordedChange {
-  settle(recorder, path)
+function finishChange(
+  recorder: Recorder,
+  before: LabState,
+  path: string,
+  quietSeconds = QUIET_SECONDS,
+): RecordedChange {
+  settle(recorder, path, quietSeconds)
   warnAboutRefusedPods(recorder, path)
 
   const after = readState(recorder, before.nodes)

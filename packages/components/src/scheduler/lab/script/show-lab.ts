@@ -1,19 +1,32 @@
 /** Turns a recorded lab into frames: one for each change, and one for each decision that follows it. */
-import type { Phrase, SchedulingChart, SchedulingLabChart, Text } from '#scenes/frames'
+import type { SchedulingChart, SchedulingLabChart } from '#scenes/frames'
 import type { Show, Warn } from '#scenes/input'
 import type { NodeView } from './describe-nodes.ts'
+import type { Obstacle } from './find-obstacles.ts'
 import type { PodChanges } from './list-pod-changes.ts'
+import type { ObservedPod } from './observe-scheduler.ts'
 import type { Caption } from './phrases.ts'
 import type { LabDecision, PlannedChange } from './plan-steps.ts'
 import type { PodList } from './pod-list.ts'
 import type { RecordedLab } from './record-lab.ts'
+import { NODE_UNSCHEDULABLE } from '../../script/scheduler-filters.ts'
+import { NODE_AFFINITY, TAINT_TOLERATION } from '../../script/scheduler-plugins.ts'
 import { createNodeView, describeNodes } from './describe-nodes.ts'
-import { explainChange, explainWaiting } from './explain-change.ts'
-import { explainLabDecision, findPinnedNode, recallMainDecision } from './explain-lab-decision.ts'
+import { explainChange } from './explain-change.ts'
+import { explainLabDecision, findPinnedNode } from './explain-lab-decision.ts'
+import { explainOutcome } from './explain-outcome.ts'
 import { findPod, listPodChanges } from './list-pod-changes.ts'
-import { createPhrase, joinSentences } from './phrases.ts'
+import { numberVersions } from './number-versions.ts'
+import { createPhrase } from './phrases.ts'
 import { describeAttempt, planSteps } from './plan-steps.ts'
-import { listPods, removeMissingPods, showDecision, showDeparture, updatePod } from './pod-list.ts'
+import {
+  explainFailure,
+  forgetDeletedPods,
+  removeMissingPods,
+  showDecision,
+  showDeparture,
+  updatePod,
+} from './pod-list.ts'
 
 interface Step extends Caption {
   chart: SchedulingLabChart
@@ -23,18 +36,31 @@ interface StepBuilder {
   view: NodeView
   list: PodList
   ignored: string[]
+  /** Up to the one that is being shown. */
+  changes: PlannedChange[]
   steps: Step[]
+}
+
+/** These read only the node, and not its pods. */
+const NODE_FILTERS = [NODE_UNSCHEDULABLE, TAINT_TOLERATION, NODE_AFFINITY]
+
+/** What a command clears or leaves stuck shows in its last step, but a drain is blocked from its first. */
+function selectObstacles({ changes }: StepBuilder, change: PlannedChange, isOutcome: boolean): Obstacle[] {
+  if (isOutcome) return change.obstacles
+
+  const hasLostPods = change.before.pods.some(pod => !findPod(change.after.pods, pod))
+  const source = hasLostPods || change.refused?.length ? change : changes.at(-2)
+  return source?.obstacles.filter(({ kind }) => kind === 'budget') ?? []
 }
 
 function addStep(
   builder: StepBuilder,
-  change: PlannedChange,
   caption: Caption,
   details: Pick<SchedulingLabChart, 'isOutcome' | 'decision'>,
 ): void {
-  const { view, list, ignored, steps } = builder
-  const pods = listPods(list)
-  const nodes = describeNodes(change, pods, view)
+  const { view, list, ignored, steps, changes } = builder
+  const change = changes.at(-1)!
+  const nodes = describeNodes(changes, selectObstacles(builder, change, details.isOutcome), view)
 
   steps.push({
     ...caption,
@@ -43,9 +69,10 @@ function addStep(
       command: change.command?.line,
       nodes,
       hiddenNodeCount: change.after.nodes.length - nodes.length,
-      pods,
+      pods: [...list.pods.values()],
+      rejections: [...list.rejections],
+      resource: view.resource,
       unit: view.unit,
-      isScaled: view.isScaled,
       ignored,
       ...details,
     },
@@ -53,21 +80,27 @@ function addStep(
 }
 
 function addChangeStep(builder: StepBuilder, change: PlannedChange, pods: PodChanges): void {
-  const { list, steps } = builder
-  const changedAt = steps.length
+  const { list } = builder
   const isOutcome = change.decisions.length === 0
 
   for (const pod of pods.created) {
     const isScheduled = change.attempts.some(({ subject }) => subject.uid === pod.uid)
-    const note = pod.nodeName && !isScheduled ? createPhrase('note.node-name') : undefined
-    updatePod(list, { ...pod, nodeName: isScheduled ? undefined : pod.nodeName }, { note, changedAt })
+    updatePod(list, { ...pod, nodeName: isScheduled ? undefined : pod.nodeName })
   }
+  for (const pod of pods.ungated) updatePod(list, pod, { note: undefined })
   for (const departure of pods.departures.filter(({ isImmediate }) => isImmediate || isOutcome))
-    showDeparture(list, departure, changedAt)
+    showDeparture(list, departure)
+  if (isOutcome) finishChange(list, change, pods)
 
-  for (const pod of pods.staying) updatePod(list, pod, { note: createPhrase(`note.stays.${pod.reason}`), changedAt })
+  const text = explainChange(change, pods, list.getVersion)
+  addStep(builder, { caption: 'change', params: { text } }, { isOutcome })
+}
 
-  addStep(builder, change, { caption: 'change', params: { text: explainChange(change, pods) } }, { isOutcome })
+/** Brings the list up to the end of a change. */
+function finishChange(list: PodList, { after }: PlannedChange, { departures }: PodChanges): void {
+  for (const departure of departures) showDeparture(list, departure)
+  for (const pod of after.pods) updatePod(list, pod)
+  removeMissingPods(list, after.pods)
 }
 
 /** A DaemonSet's pod is checked against one node only, so the others have no verdict. */
@@ -79,43 +112,35 @@ function toChart(decision: LabDecision): SchedulingChart {
   return { ...decision.chart, nodes, stage: 'next' }
 }
 
-/** The PDF prints only a command's last step, so its caption adds what the earlier ones would have said. */
-function explainOutcome(change: PlannedChange, last: LabDecision, sentence: Phrase): Text {
-  const main = recallMainDecision(change.decisions, last)
-  if (!main) return joinSentences([sentence, ...explainWaiting(change, [last.attempt.subject, ...last.alike])])
-
-  // The card says which pod it replaces.
-  return joinSentences([main, { ...sentence, params: { ...sentence.params, subject: sentence.params!.pod! } }])
+/** Ends the termination of the pods that have no part in the verdict on their node. */
+function removeIrrelevantPods(list: PodList, { attempt, chart }: LabDecision): void {
+  const matters = ({ nodeName }: ObservedPod) => {
+    const { rejection } = chart.nodes.find(({ name }) => name === nodeName) ?? {}
+    return rejection ? !NODE_FILTERS.includes(rejection.plugin) : list.view.resource !== undefined
+  }
+  removeMissingPods(list, attempt.pods.filter(matters))
 }
 
 function addDecisionSteps(builder: StepBuilder, change: PlannedChange, pods: PodChanges): void {
-  const { list, steps, view } = builder
+  const { list, view } = builder
   const outcome = change.decisions.findLast(({ hasStep }) => hasStep)
 
-  const applyDecision = (planned: LabDecision) => {
-    const decision = { ...planned, chart: describeAttempt(planned.attempt, change, view.drawn) }
-    const { note, ...caption } = explainLabDecision(decision, pods.replaced.get(decision.attempt.subject.uid))
-    const changedAt = planned.hasStep ? steps.length : steps.length - 1
-
-    showDecision(list, decision, pods.departures, { note, changedAt })
-    for (const pod of decision.alike)
-      updatePod(list, pod, { state: 'pending', node: undefined, note, hasFailed: true, changedAt })
-    return { caption, chart: toChart(decision) }
-  }
-
   for (const planned of change.decisions) {
-    const { caption, chart } = applyDecision(planned)
+    const decision = { ...planned, chart: describeAttempt(planned.attempt, change, view.drawn) }
+    showDecision(list, decision, pods.departures)
     if (!planned.hasStep) continue
 
     const isOutcome = planned === outcome
     const subjects = [planned.attempt.subject, ...planned.alike]
     // The pods that leave after the last decision have no step of their own.
     const late = isOutcome ? pods.departures.filter(departure => !findPod(subjects, departure)) : []
-    for (const departure of late) showDeparture(list, departure, steps.length)
+    for (const departure of late) showDeparture(list, departure)
+    if (isOutcome) removeIrrelevantPods(list, decision)
 
-    const sentence = createPhrase(`decision.${caption.caption}`, caption.params)
-    const text = isOutcome ? explainOutcome(change, planned, sentence) : sentence
-    addStep(builder, change, { caption: 'decision', params: { text } }, { isOutcome, decision: chart })
+    const { caption, params } = explainLabDecision(decision, pods.replaced.get(planned.attempt.subject.uid))
+    const sentence = createPhrase(`decision.${caption}`, params)
+    const text = isOutcome ? explainOutcome(builder.changes, pods, sentence, list.getVersion) : sentence
+    addStep(builder, { caption: 'decision', params: { text } }, { isOutcome, decision: toChart(decision) })
   }
 }
 
@@ -123,7 +148,7 @@ function addDecisionSteps(builder: StepBuilder, change: PlannedChange, pods: Pod
 function listExistingPods(list: PodList, setup: PlannedChange): void {
   for (const pod of setup.after.pods.toSorted((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))) {
     const decision = setup.decisions.findLast(({ attempt }) => attempt.subject.uid === pod.uid)
-    updatePod(list, pod, decision && !pod.nodeName ? { note: explainLabDecision(decision).note, hasFailed: true } : {})
+    updatePod(list, pod, decision && !pod.nodeName ? explainFailure(list, decision) : {})
   }
 }
 
@@ -132,19 +157,19 @@ export function showLab(lab: RecordedLab, show: Show, warn: Warn): void {
 
   const plan = planSteps(lab, warn)
   const view = createNodeView(plan)
-  const list: PodList = { view, entries: new Map() }
+  const list: PodList = { view, getVersion: numberVersions(lab), pods: new Map(), rejections: [] }
   const ignored = [...new Set(lab.warnings.flatMap(([, , name]) => name ?? []))]
-  const builder: StepBuilder = { view, list, ignored, steps: [] }
+  const builder: StepBuilder = { view, list, ignored, changes: [], steps: [] }
   listExistingPods(list, plan.setup)
 
   for (const change of plan.changes) {
     const pods = listPodChanges(change)
+    builder.changes.push(change)
+
     addChangeStep(builder, change, pods)
     addDecisionSteps(builder, change, pods)
-
-    for (const departure of pods.departures) showDeparture(list, departure, builder.steps.length - 1)
-    for (const pod of change.after.pods) updatePod(list, pod)
-    removeMissingPods(list, change.after.pods)
+    finishChange(list, change, pods)
+    forgetDeletedPods(list)
   }
 
   for (const { caption, params, chart } of builder.steps) show(caption, params, { chart })

@@ -1,0 +1,68 @@
+/** Converts a lab's nodes to jars. */
+import type { Jar, JarLid, JarPod, JarVerdict } from '#scenes/jars'
+import type { LabPod } from './describe-pods.ts'
+import type { LabChart, LabContext } from './lab-context.ts'
+import { formatAmount } from '../../picture/text.ts'
+import { describeVerdicts } from '../../picture/verdicts.ts'
+import { listWordings } from './lab-context.ts'
+
+type LabNode = LabChart['nodes'][number]
+
+const MAX_LIDS = 2
+
+/** A StatefulSet's pod that returns to its node takes the place of its outline. */
+export function listOccupants({ pods }: LabChart, { name }: LabNode): LabPod[] {
+  const onNode = pods.filter(({ node }) => node === name)
+  return onNode.filter(pod => !pod.departure || onNode.findLast(other => other.name === pod.name) === pod)
+}
+
+/** The taint that decides comes first, and the last lid counts those that have no room. */
+function describeLids({ canvas }: LabContext, { decision }: LabChart, { name, lids }: LabNode): JarLid[] {
+  const deciding = decision?.nodes.find(node => node.name === name)?.taint
+  const isDeciding = ({ taint }: LabNode['lids'][number]) =>
+    !taint || taint.split('=')[0] === deciding?.name.split('/').at(-1)
+  const ranked = lids.length > MAX_LIDS ? lids.toSorted((a, b) => Number(isDeciding(b)) - Number(isDeciding(a))) : lids
+
+  return ranked.slice(0, MAX_LIDS).map(({ taint, effect }, index) => {
+    const texts = taint ? [`${taint}:${effect}`, taint, taint.split('=')[0]!] : [canvas.t('cordoned')]
+    const more = index === MAX_LIDS - 1 && lids.length > MAX_LIDS ? ` +${lids.length - MAX_LIDS}` : ''
+    return { texts: texts.map(text => text + more), isOpen: effect === 'PreferNoSchedule' }
+  })
+}
+
+/** An obstacle is the command's result, so it replaces the verdict. So does whatever has opened the only node that fits. */
+function chooseVerdict({ decision }: LabChart, { name, note }: LabNode, verdict?: JarVerdict): JarVerdict | undefined {
+  const texts = note ? listWordings(note.text) : []
+  if (note?.isObstacle) return { kind: 'failed', texts }
+  if (!decision) return note && { kind: 'passed', texts }
+
+  const feasible = decision.nodes.filter(({ score }) => score)
+  if (note && name === decision.chosen && feasible.length === 1) return { kind: 'chosen', texts }
+
+  // The scheduler checks only one node for a DaemonSet's pod, and for one that has preempted others.
+  const isChecked = decision.nodes.some(node => node.name === name && (node.score || node.rejection))
+  return isChecked ? verdict : undefined
+}
+
+export function describeJars(context: LabContext, chart: LabChart, describePods: (pods: LabPod[]) => JarPod[]): Jar[] {
+  const { t } = context.canvas
+  const { decision, resource, unit } = chart
+  // If the winner shows an obstacle instead of its score, the others have nothing to compare with.
+  const isStuck = chart.nodes.some(({ name, note }) => name === decision?.chosen && note?.isObstacle)
+  const verdicts = decision && !isStuck ? describeVerdicts(t, decision, resource) : undefined
+
+  return chart.nodes.map(node => ({
+    id: node.name,
+    name: node.label,
+    capacity: resource
+      ? { resource, amount: node.allocatable, text: formatAmount(t, unit, node.allocatable) }
+      : undefined,
+    pods: describePods(listOccupants(chart, node)),
+    lids: describeLids(context, chart, node),
+    labels: node.labels
+      .toSorted((a, b) => Number(b.isChanged) - Number(a.isChanged))
+      .map(({ text, isChanged, isRemoved }) => ({ texts: [text], isStruck: isRemoved, isEmphasized: isChanged })),
+    verdict: chooseVerdict(chart, node, verdicts?.get(node.name)),
+    isChosen: node.name === decision?.chosen && !isStuck,
+  }))
+}

@@ -1,0 +1,126 @@
+/** Says how a command has ended, including what it didn't change. */
+import type { Phrase, Text } from '#scenes/frames'
+import type { PodChanges } from './list-pod-changes.ts'
+import type { GetVersion } from './number-versions.ts'
+import type { ObservedPod } from './observe-scheduler.ts'
+import type { LabDecision, PlannedChange } from './plan-steps.ts'
+import { findRejectionCause, getUncutName } from '../../script/scheduler-filters.ts'
+import { compareNodes } from './compare-nodes.ts'
+import { recallMainDecision } from './explain-lab-decision.ts'
+import { findPod, getWorkloadId } from './list-pod-changes.ts'
+import { createPhrase, describePods, joinSentences } from './phrases.ts'
+
+/** These keep new pods off a node, but evict none. */
+const BARRIERS = ['cordoned', 'tainted', 'unlabelled']
+/** With more clauses, a decision leaves no room for another sentence. */
+const MAX_CAUSES = 2
+
+/** Names the pods that are still Pending after the change. */
+export function explainWaiting({ after }: PlannedChange, except: readonly ObservedPod[]): Phrase[] {
+  const waiting = after.pods.filter(pod => !pod.nodeName && !findPod(except, pod))
+  return waiting.length > 0 ? [createPhrase('change.waiting', describePods(waiting))] : []
+}
+
+export function explainStaying({ staying }: PodChanges): Phrase[] {
+  return [...new Set(staying.map(({ reason }) => reason))].map(reason =>
+    createPhrase(`change.stays.${reason}`, describePods(staying.filter(pod => pod.reason === reason))),
+  )
+}
+
+/** Explains one obstacle, on the command's own node if that has one. */
+export function explainObstacles({ obstacles, command }: PlannedChange): Phrase[] {
+  const obstacle = obstacles.find(({ node }) => command?.line.includes(node)) ?? obstacles[0]
+  return obstacle ? [createPhrase(`outcome.${obstacle.kind}`, obstacle.params)] : []
+}
+
+/** Names the pods that have stayed on a node since one of the changes closed it to pods like the next one. */
+function explainSurvivors(changes: readonly PlannedChange[]): Phrase[] {
+  const { after, decisions } = changes.at(-1)!
+  const rejected = decisions.at(-1)?.chart.nodes.filter(({ rejection }) => rejection) ?? []
+  const hasSurvived = (pod: ObservedPod, change: PlannedChange) =>
+    findPod(change.before.pods, pod)?.nodeName &&
+    compareNodes(change.before.nodes, change.after.nodes).some(
+      ({ node, kind }) => node === pod.nodeName && BARRIERS.includes(kind),
+    )
+
+  const survivors = after.pods
+    .filter(({ nodeName, pod }) => pod.status?.phase === 'Running' && rejected.some(({ name }) => name === nodeName))
+    .filter(pod => changes.some(change => hasSurvived(pod, change)))
+  return survivors.length > 0 ? [createPhrase('outcome.running', describePods(survivors))] : []
+}
+
+/** Compares the pods of the first workload whose versions differ after the change. */
+function findRollout({ before, after }: PlannedChange, getVersion: GetVersion) {
+  const listVersions = (pods: readonly ObservedPod[]) =>
+    [...new Set(pods.map(pod => getVersion(pod).version ?? 1))].sort()
+
+  return [...new Set(after.pods.flatMap(pod => getWorkloadId(pod) ?? []))]
+    .map(id => {
+      const pods = after.pods.filter(pod => getWorkloadId(pod) === id)
+      const earlier = listVersions(before.pods.filter(pod => getWorkloadId(pod) === id))
+      return { workload: id.split('/').at(-1)!, pods, earlier, versions: listVersions(pods) }
+    })
+    .find(({ earlier, versions }) => earlier.length > 0 && earlier.join() !== versions.join())
+}
+
+export function explainRollout(change: PlannedChange, getVersion: GetVersion): Phrase[] {
+  const { workload = '', earlier = [], versions = [] } = findRollout(change, getVersion) ?? {}
+  const isUndo = change.command?.verb === 'rollout' && versions.length === 1
+  const version = versions.find(other => isUndo || !earlier.includes(other))
+  if (!version) return []
+
+  return [
+    createPhrase('change.rollout', { workload, version, direction: version > Math.max(...earlier) ? 'out' : 'back' }),
+  ]
+}
+
+/** Says whether a rollout has replaced all pods, or which ones still have an earlier version. */
+export function explainVersions(change: PlannedChange, getVersion: GetVersion): Phrase[] {
+  const { workload = '', pods = [], earlier = [], versions = [] } = findRollout(change, getVersion) ?? {}
+  const isComplete = versions.length === 1
+  const version = versions.find(other => isComplete || earlier.includes(other))
+  const running = pods.filter(pod => pod.pod.status?.phase === 'Running' && getVersion(pod).version === version)
+  if (!version || running.length === 0) return []
+
+  const key = running.length === pods.length ? 'outcome.rolled-out' : 'outcome.version'
+  return [createPhrase(key, { ...describePods(running), workload, version, state: isComplete ? 'new' : 'old' })]
+}
+
+/** The decision without its reasons, which are above the jars. */
+function summarizeDecision({ attempt, alike, chart }: LabDecision): Phrase {
+  const chosen = chart.nodes.find(({ name }) => name === chart.chosen)
+  const params = describePods([attempt.subject, ...alike])
+  return chosen
+    ? createPhrase('outcome.placed', { ...params, node: getUncutName(chosen) })
+    : createPhrase('outcome.pending', params)
+}
+
+/**
+ * The PDF prints only a command's last step, so its caption adds what the earlier ones would have said.
+ * `sentence` explains the last decision of the last of `changes`.
+ */
+export function explainOutcome(
+  changes: readonly PlannedChange[],
+  pods: PodChanges,
+  sentence: Phrase,
+  getVersion: GetVersion,
+): Text {
+  const change = changes.at(-1)!
+  const last = change.decisions.findLast(({ hasStep }) => hasStep)!
+  // Beside another sentence, there is no room to say which pod it replaces.
+  const short = { ...sentence, params: { ...sentence.params, subject: sentence.params!.pod! } }
+  const main = recallMainDecision(change.decisions, last)
+  if (main) return joinSentences([main, short])
+
+  const causes = new Set(last.chart.nodes.flatMap(node => findRejectionCause(last.chart, node)?.id ?? []))
+  const isLong = causes.size > MAX_CAUSES
+  const results = [...explainObstacles(change), ...explainVersions(change, getVersion)]
+  const isSummary = isLong || last.chart.chosen !== undefined || change.obstacles.length > 0
+  if (results.length > 0) return joinSentences([isSummary ? summarizeDecision(last) : short, ...results])
+
+  const [waiting] = explainWaiting(change, [last.attempt.subject, ...last.alike])
+  if (waiting) return joinSentences([sentence, waiting])
+
+  const [unchanged] = [...explainStaying(pods), ...explainSurvivors(changes)]
+  return unchanged && !isLong ? joinSentences([short, unchanged]) : sentence
+}

@@ -2,6 +2,7 @@
 export type { ApiServerActor, RequestMessage } from './src/apiserver/actor-state.ts'
 export { parseBearerToken } from './src/apiserver/authentication.ts'
 export { addApiClient, apiServerHandlers, ask, getApiClient, sendAndWait } from './src/apiserver/client-actor.ts'
+export { createCustomPrinter } from './src/apiserver/custom/custom-resources.ts'
 export { getOpenApiResponse } from './src/apiserver/discovery/openapi.ts'
 export { execHeader } from './src/apiserver/exec.ts'
 export { getRequestDetails } from './src/apiserver/in-flight-requests.ts'
@@ -23,6 +24,8 @@ export {
   StatusError,
 } from './src/apiserver/status-errors.ts'
 export { formatPodStatus } from './src/apiserver/tables/pods.ts'
+export type { TablePrinter } from './src/apiserver/tables/printers.ts'
+export { printers as tablePrinters } from './src/apiserver/tables/printers.ts'
 export { createStreamingError } from './src/apiserver/unserved-resources.ts'
 export { isQualifiedName } from './src/apiserver/validation/names.ts'
 export { isValidLabelValue } from './src/apiserver/validation/selectors-and-tolerations.ts'

@@ -344,15 +344,9 @@ scene:
     objects: '{count, number} objects'
     watchers: '{count, plural, one {One watcher} other {# watchers}}'
     controller: '{name} controller'
-    on-node: '{program} on {node}'
     parts: '{first} · {last}'
-    removed: '{path} removed'
-    items: '{path}: {count, plural, one {one item} other {# items}}'
     list: '{first}, {last}'
     times: '{type}{count, plural, one {} =2 { twice} other { # times}}'
-    replica-set: '{age, select, new {new} other {old}} {isShort, select, true {rs} other {ReplicaSet}}'
-    change: '{outcome, select, created {create {object}} deleted {delete {object}} terminating {delete {object}} held {delete {object}} finalized {remove the last finalizer} ready {{object}: Ready} status {{object} · status} other {{object}}}'
-    scale: scale {direction, select, down {down} other {up}} to {replicas}
     repeated-change: '{count, plural, one {once more} =2 {twice more} other {# more times}}: {change}'
     no-change: 'Nothing changes: no revision, no event'
     error: kubectl reports an error
@@ -360,15 +354,19 @@ scene:
     writes:
       created: '{writer} {writers, plural, one {creates} other {create}} {object}.'
       bound: '{writer} binds {object}{hasDetail, select, true { to {detail}} other {}}.'
-      changed: '{writer} {writers, plural, one {changes} other {change}} {hasDetail, select, true {{detail} of } other {}}{object}.'
+      changed: '{writer} {writers, plural, one {changes} other {change}} {hasDetail, select, true {the {detail} field of } other {}}{object}.'
+      labelled: '{writer} sets the label {detail} on {object}.'
+      unlabelled: '{writer} removes the label {detail} from {object}.'
+      reported: '{writer} {writers, plural, one {reports} other {report}} that {object} {objects, plural, one {is} other {are}} {isFailure, select, true {in } other {}}{status}.'
+      restarted: '{writer} {writers, plural, one {reports} other {report}} that {object} {objects, plural, one {is} other {are}} {isFailure, select, true {in } other {}}{status}, after {restarts, plural, one {one restart} other {# restarts}}.'
+      column: '{writer} {writers, plural, one {updates} other {update}} {object}: {detail} is now {after}.'
       tainted: '{writer} taints {object}.'
       untainted: '{writer} removes a taint from {object}.'
-      rolled-out: '{writer} creates a new ReplicaSet with {replicas, plural, one {one replica} other {# replicas}}.'
-      scaled: '{writer} scales {age, select, new {the new ReplicaSet} old {the old ReplicaSet} other {{object}}} {direction, select, down {down} other {up}} to {replicas}.'
+      scaled: '{writer} scales {object} {direction, select, down {down} other {up}} to {replicas}.'
       ready: '{writer} {writers, plural, one {reports} other {report}} that {object} {objects, plural, one {is} other {are}} Ready.'
       unready: '{writer} {writers, plural, one {reports} other {report}} that {object} {objects, plural, one {is} other {are}} no longer Ready.'
       finished: '{writer} {writers, plural, one {reports} other {report}} {object} as {result}.'
-      status: '{writer} {writers, plural, one {updates} other {update}} the status of {age, select, new {the new ReplicaSet} old {the old ReplicaSet} other {{object}}}.'
+      status: '{writer} {writers, plural, one {updates} other {update}} the status of {object}.'
       terminating: '{writer} only {writers, plural, one {marks} other {mark}} {object} for deletion, with a deletionTimestamp.'
       held: '{writer} {writers, plural, one {asks} other {ask}} to delete {object}, but {hasDetail, select, true {the finalizer {detail} keeps} other {finalizers keep}} {objects, plural, one {it} other {them}}.'
       deleted: '{program, select, etcd {The lease of {object} expires} other {{writer} {isApiServer, select, true {deletes} other {{writers, plural, one {has} other {have}} the API server delete}} {object}}}.'
@@ -383,67 +381,28 @@ scene:
     other-namespace: '{subject} {count, plural, one {watches} other {watch}} another namespace.'
     cards:
       created: created
-      created-with: 'created, {label}'
       bound: on {node}
       ready: Ready
       unready: not Ready
-      restarted: restarted
-      stopped: stopped
+      restarts: '{status}, {count, plural, one {# restart} other {# restarts}}'
       terminating: Terminating
       grace: grace period {seconds} s
       held: held by finalizer
       finalized: finalized, deleted
       deleted: '{kind, select, other {deleted}}'
       changed: changed
-      added: '{item} added'
       removed: '{item} removed'
       conditions: '{count, number} conditions'
-      orphaned: owner removed
-      adopted: new owner
       container: in the container
       stop: stopped
       start: started
       failed: failed
       unchanged: no change
-    because: '{cause}, so {write}'
-    causes:
-      too-few: There are too few pods
-      too-many: There are too many pods
-      in-order: The previous pod is Ready
-      ownership: A ReplicaSet owns the pods that match
-      ready-count: The number of Ready pods has changed
-      template: The pod template is new
-      deployment: The Deployment has changed
-      replaced: A new pod is Ready
-      room: The old ReplicaSet has made room
-      job: The Job isn’t complete
-      schedule: The schedule is due
-      no-node: A new pod needs a node
-      rejected: The kubelet has rejected the pod
-      no-fit: No node fits
-      running: The containers are up
-      stopped: A container has stopped
-      ended: No container is left running
-      starting: The containers are starting
-      crash: A container keeps exiting
-      image: The image can’t be pulled
-      probe: A probe fails
-      readiness: The readiness probe fails
-      silent: The node’s heartbeats have stopped
-      node-back: The node is back
-      node-state: The node’s state has changed
-      node-unready: Pods must avoid a node that isn’t Ready
-      taint: The node has a NoExecute taint
-      owner: The owner was deleted
-      namespace: The namespace is being deleted
-      service: A Service needs a list of its pods
-      endpoints: The Service’s pods have changed
-      endpoint-ready: The Service has a new Ready pod
     actions:
       sleep: '{seconds, plural, one {One second passes} other {# seconds pass}}.'
       stop: '{target, select, scheduler {The scheduler stops} controllers {The controllers stop} other {{target} stops}}. That writes nothing to etcd, so no watcher hears of it.'
       start: '{target, select, scheduler {The scheduler starts, and lists} controllers {The controllers start, and list} other {{target} starts, and its kubelet lists}} the current objects to catch up.'
-      stop-server: The API server stops, which closes every watch. Each watcher keeps its cache.
+      stop-server: The API server stops, which closes every watch.
       start-server: The API server starts with a new watch cache, which has no past events.
       exec: The command runs inside the container. That writes nothing to etcd, so no watcher hears of it.
     unschedulable: 'No node fits {object}: “{reasons}”.'
@@ -456,7 +415,6 @@ scene:
       cloud: 'a load balancer{count, plural, one {, so the Service gets no external IP} other {}}'
       metrics: 'metrics{count, plural, one {, so the autoscaler only enforces its bounds} other {}}'
       admission: 'part of the kubelet’s admission{count, plural, one {, so a pod stays Pending} other {}}'
-    later-writer: '{writers, plural, one {the {name}} other {the {name}s}}'
     received: '{subject} {count, plural, one {gets} other {get}} {type}.'
     quoted-error: '{status}: “{error}”. No revision, so no event.'
     resume: resume after {revision}
@@ -476,13 +434,24 @@ scene:
       counted: 'The controller counted {current} of {desired, plural, one {# pod} other {# pods}}, so it {action}.'
       resized: 'The ReplicaSet wants {desired, plural, one {# pod} other {# pods}} and had {current, plural, =0 {none} other {#}}, so the controller {action}.'
       acted: '{writer} {action}.'
-      started: '{type, select, ADDED {created} other {bound}} {pods}{status, select, none {} Completed {, which {count, plural, one {has} other {have}} completed} other {, which {count, plural, one {is} other {are}} now {status}{node, select, none {} other { on {node}}}}}'
+      created: created {pods}
+      started: 'created {pods}, which {status, select, Completed {{count, plural, one {has} other {have}} completed} other {{count, plural, one {is} other {are}} now {isFailure, select, true {in } other {}}{status}}}{node, select, none {} other { on {node}}}'
       replaced: created {pods} to replace {replaced}
-      recreated: created {pods} again
       deleted: deleted {pods}
-      terminated: 'deleted {pods}, which stayed Terminating until the kubelet had stopped {count, plural, one {it} other {them}}'
-      rolled-out: 'The pod template changed, so {pods} replaced {isListed, select, true {{replaced}} other {the old ones}}.'
-      ready: 'As a result, {object} has {ready} of {desired, plural, one {# pod} other {# pods}} Ready.'
+      gone: '{object} {count, plural, one {is} other {are}} now gone from etcd.'
+      same-name: '{writer} replaced {pods} with {count, plural, one {a new pod of the same name} other {new pods of the same names}}.'
+      rollout: 'The {verb, select, restart {restart} undo {rollback} other {rollout}} replaced {replaced} with {pods}.'
+      restarts: '{object} {count, plural, one {is still the same pod: the kubelet has restarted its {containers, plural, one {container} other {containers}}} other {are still the same pods: in each, the kubelet has restarted containers}} {restarts, plural, one {once} =2 {twice} other {# times}}.'
+      completions: '{object} {count, plural, one {is} other {are}} now {status}, with {after} completions.'
+      status: '{object} {count, plural, one {is} other {are}} {isBack, select, true {{isFailure, select, true {in } other {}}{status} again} other {now {isFailure, select, true {in } other {}}{status}}}.'
+      readiness: '{object} {count, plural, one {is} other {are}} {isReady, select, true {now Ready} other {still {isFailure, select, true {in } other {}}{status}, but no longer Ready}}.'
+      pods: '{object} {isBack, select, true {{count, plural, one {is} other {are}} back to} other {now {count, plural, one {has} other {have}}}} {desired, plural, =0 {0 pods} one {{ready} of # pod ready} other {{ready} of # pods ready}}.'
+      column: 'In {object}, {detail} {change, select, removed {is now empty} set {is now {after}} changed {went from {before} to {after}} other {has changed}}.'
+      endpoints: '{object} {change, select, replaced {now lists {pods} instead of {replaced}} removed {no longer lists {pods}} added {now also lists {pods}} ready {now marks {pods} as ready} unready {now marks {pods} as not ready} other {now lists {pods}}}.'
+      kept: '{object} kept {count, plural, one {its} other {their}} {ready, plural, one {pod} other {# pods}} throughout.'
+      stayed: '{object} stayed {isFailure, select, true {in } other {}}{status}.'
+      unchanged: No {kind} changed.
+      untouched: 'The {verb, select, patch {patch} label {label} annotate {annotation} cordon {cordon} taint {taint} other {previous command}} changed no {kind}.'
     unwatched: These watches are only for {resources}.
     skipped: '“…” marks skipped revisions: earlier steps, other resources, and further MODIFIED events.'
     resumed: '{subject} {count, plural, one {resumes} other {resume}} from {versions, plural, one {resourceVersion {resourceVersion}} other {their last resourceVersion}}. {hasEvents, select, true {The watch cache replays the missed events, in order.} other {No missed event matches.}}'

@@ -340,106 +340,65 @@ scene:
     objects: '{count, number} objets'
     watchers: '{count, plural, one {Un client} other {# clients}}'
     controller: contrôleur {name}
-    on-node: '{program} de {node}'
     parts: '{first} · {last}'
-    removed: '{path} retiré'
-    items: '{path} : {count, plural, one {un élément} other {# éléments}}'
     list: '{first}, {last}'
     times: '{type}{count, plural, one {} =2 { deux fois} other { # fois}}'
-    replica-set: '{age, select, new {nouveau} other {ancien}} {isShort, select, true {rs} other {ReplicaSet}}'
-    change: '{outcome, select, created {crée {object}} deleted {supprime {object}} terminating {supprime {object}} held {supprime {object}} finalized {retire le dernier finalizer} ready {{object} : Ready} status {{object} · status} other {{object}}}'
-    scale: '{direction, select, down {réduit} other {augmente}} à {replicas}'
-    repeated-change: 'encore {count, plural, one {une} =2 {deux} other {#}} fois : {change}'
-    no-change: 'Rien ne change : ni révision ni événement'
+    repeated-change: 'encore {count, plural, one {une} =2 {deux} other {#}} fois : {change}'
+    no-change: 'Rien ne change : ni révision ni événement'
     error: kubectl signale une erreur
     writer: '{program, select, kubectl {{name}} etcd {etcd} other {{writers, plural, one {Le {name}} other {Les {name}s}}}}'
     writes:
       created: '{writer} {writers, plural, one {crée} other {créent}} {object}.'
       bound: '{writer} affecte {object}{hasDetail, select, true { à {detail}} other {}}.'
-      changed: '{writer} {writers, plural, one {modifie} other {modifient}} {hasDetail, select, true {{detail} de } other {}}{object}.'
+      changed: '{writer} {writers, plural, one {modifie} other {modifient}} {hasDetail, select, true {le champ {detail} de } other {}}{object}.'
+      labelled: '{writer} pose le label {detail} sur {object}.'
+      unlabelled: '{writer} retire le label {detail} de {object}.'
+      reported: '{writer} {writers, plural, one {signale} other {signalent}} que {object} {objects, plural, one {est} other {sont}} {isFailure, select, true {en } other {}}{status}.'
+      restarted: '{writer} {writers, plural, one {signale} other {signalent}} que {object} {objects, plural, one {est} other {sont}} {isFailure, select, true {en } other {}}{status}, après {restarts, plural, one {un redémarrage} other {# redémarrages}}.'
+      column: '{writer} {writers, plural, one {met} other {mettent}} à jour {object} : {detail} passe à {after}.'
       tainted: '{writer} pose un taint sur {object}.'
       untainted: '{writer} retire un taint de {object}.'
-      rolled-out: '{writer} crée un nouveau ReplicaSet à {replicas, plural, one {# réplica} other {# réplicas}}.'
-      scaled: '{writer} {direction, select, down {réduit} other {augmente}} {age, select, new {le nouveau ReplicaSet} old {l’ancien ReplicaSet} other {{object}}} à {replicas}.'
+      scaled: '{writer} {direction, select, down {réduit} other {augmente}} {object} à {replicas}.'
       ready: '{writer} {writers, plural, one {signale} other {signalent}} que {object} {objects, plural, one {est} other {sont}} Ready.'
       unready: '{writer} {writers, plural, one {signale} other {signalent}} que {object} {objects, plural, one {n’est} other {ne sont}} plus Ready.'
       finished: '{writer} {writers, plural, one {signale} other {signalent}} l’état {result} de {object}.'
-      status: '{writer} {writers, plural, one {met} other {mettent}} à jour le statut {age, select, new {du nouveau ReplicaSet} old {de l’ancien ReplicaSet} other {de {object}}}.'
+      status: '{writer} {writers, plural, one {met} other {mettent}} à jour le statut de {object}.'
       terminating: '{writer} {writers, plural, one {marque} other {marquent}} seulement {object} d’un deletionTimestamp.'
       held: '{writer} {writers, plural, one {veut} other {veulent}} supprimer {object}, mais {hasDetail, select, true {le finalizer {detail}} other {un finalizer}} {objects, plural, one {le} other {les}} retient.'
       deleted: '{program, select, etcd {Le bail de {object} expire} other {{writer} {isApiServer, select, true {supprime {object} d’etcd} other {{writers, plural, one {fait} other {font}} supprimer {object} par le serveur d’API}}}}.'
       finalized: '{writer} retire le dernier finalizer, ce qui supprime {object}.'
       mixed: '{writer} {writers, plural, one {modifie} other {modifient}} {object}{deleted, plural, =0 {} one {, dont un est supprimé} other {, dont # sont supprimés}}.'
-    refused: 'Le serveur d’API répond {status}{reason, select, Conflict { : l’objet a changé depuis sa lecture} other {}}. Sans révision, il n’y a pas d’événement.'
+    refused: 'Le serveur d’API répond {status}{reason, select, Conflict { : l’objet a changé depuis sa lecture} other {}}. Sans révision, il n’y a pas d’événement.'
     failed: La commande échoue avant son écriture. Sans révision, il n’y a pas d’événement.
-    unchanged: 'La requête ne change rien : le serveur d’API n’écrit rien dans etcd. Il n’y a ni révision ni événement.'
+    unchanged: 'La requête ne change rien : le serveur d’API n’écrit rien dans etcd. Il n’y a ni révision ni événement.'
     not-sent: kubectl n’envoie aucune écriture. Il n’y a ni révision ni événement.
     converted: '{subject} {count, plural, one {reçoit} other {reçoivent}} {type}, à cause du sélecteur.'
     offline: '{subject} {count, plural, one {est} other {sont}} hors ligne.'
     other-namespace: '{subject} {count, plural, one {suit} other {suivent}} un autre namespace.'
     cards:
       created: création
-      created-with: 'création, {label}'
       bound: sur {node}
       ready: Ready
       unready: non Ready
-      restarted: redémarré
-      stopped: arrêté
+      restarts: '{status}, {count, plural, one {# relance} other {# relances}}'
       terminating: Terminating
       grace: délai de grâce {seconds} s
       held: finalizer en attente
       finalized: suppression finale
       deleted: '{kind, select, Pod {supprimé} other {suppression}}'
       changed: modification
-      added: '{item} ajouté'
       removed: '{item} retiré'
       conditions: '{count, number} conditions'
-      orphaned: sans propriétaire
-      adopted: adoption
       container: dans le conteneur
       stop: à l’arrêt
       start: en marche
       failed: échec
       unchanged: sans changement
-    because: '{cause} : {write}'
-    causes:
-      too-few: Il manque des pods
-      too-many: Il y a trop de pods
-      in-order: Le pod précédent est Ready
-      ownership: Un ReplicaSet suit son sélecteur
-      ready-count: Le nombre de pods Ready a changé
-      template: Le modèle de pod est nouveau
-      deployment: Le Deployment a changé
-      replaced: Un nouveau pod est Ready
-      room: L’ancien ReplicaSet a fait de la place
-      job: Le Job n’est pas terminé
-      schedule: C’est l’heure prévue
-      no-node: Tout nouveau pod attend un nœud
-      rejected: Le kubelet a rejeté le pod
-      no-fit: Aucun nœud ne convient
-      running: Les conteneurs sont prêts
-      stopped: Un conteneur s’est arrêté
-      ended: Plus aucun conteneur ne tourne
-      starting: Les conteneurs démarrent
-      crash: Un conteneur s’arrête sans cesse
-      image: L’image est inaccessible
-      probe: Une sonde échoue
-      readiness: La sonde readiness échoue
-      silent: Le nœud ne donne plus signe de vie
-      node-back: Le nœud est de retour
-      node-state: L’état du nœud a changé
-      node-unready: Les pods doivent éviter un nœud non Ready
-      taint: Le nœud porte un taint NoExecute
-      owner: Le propriétaire a été supprimé
-      namespace: Le namespace va disparaître
-      service: Un Service doit connaître ses pods
-      endpoints: Les pods du Service ont changé
-      endpoint-ready: Le Service a un nouveau pod Ready
     actions:
       sleep: '{seconds, plural, one {# seconde s’écoule} other {# secondes s’écoulent}}.'
       stop: '{target, select, scheduler {Le scheduler s’arrête} controllers {Les contrôleurs s’arrêtent} other {{target} s’arrête}}. Rien n’est écrit dans etcd, donc aucun client ne l’apprend.'
       start: '{target, select, scheduler {Le scheduler démarre et relit} controllers {Les contrôleurs démarrent et relisent} other {{target} démarre, et son kubelet relit}} l’état actuel des objets.'
-      stop-server: Le serveur d’API s’arrête, ce qui ferme tous les watches. Chaque client garde son cache.
+      stop-server: Le serveur d’API s’arrête, ce qui ferme tous les watches.
       start-server: Le serveur d’API redémarre avec un watch cache neuf, sans aucun événement passé.
       exec: La commande s’exécute dans le conteneur. Rien n’est écrit dans etcd, donc aucun client ne l’apprend.
     unschedulable: 'Aucun nœud pour {object} : « {reasons} ».'
@@ -452,7 +411,6 @@ scene:
       cloud: 'le load balancer{count, plural, one {, donc le Service n’a pas d’IP externe} other {}}'
       metrics: 'les métriques{count, plural, one {, donc l’autoscaler n’applique que ses bornes} other {}}'
       admission: 'une partie de l’admission du kubelet{count, plural, one {, donc un pod reste Pending} other {}}'
-    later-writer: '{writers, plural, one {le {name}} other {les {name}s}}'
     received: '{subject} {count, plural, one {reçoit} other {reçoivent}} {type}.'
     quoted-error: '{status} : « {error} ». Ni révision ni événement.'
     resume: reprise après {revision}
@@ -472,17 +430,28 @@ scene:
       counted: 'Le contrôleur a compté {current, plural, one {# pod} other {# pods}} sur {desired} : il {action}.'
       resized: 'Le ReplicaSet veut {desired, plural, one {# pod} other {# pods}} et {current, plural, =0 {n’en avait aucun} other {en avait #}} : le contrôleur {action}.'
       acted: '{writer} {action}.'
-      started: 'a {type, select, ADDED {créé} other {placé}} {pods}{status, select, none {} Completed {, qui {count, plural, one {a} other {ont}} terminé} other {, qui {count, plural, one {est} other {sont}} maintenant {status}{node, select, none {} other { sur {node}}}}}'
+      created: a créé {pods}
+      started: 'a créé {pods}, qui {status, select, Completed {{count, plural, one {a} other {ont}} terminé} other {{count, plural, one {est} other {sont}} maintenant {isFailure, select, true {en } other {}}{status}}}{node, select, none {} other { sur {node}}}'
       replaced: a créé {pods} pour remplacer {replaced}
-      recreated: a recréé {pods}
       deleted: a supprimé {pods}
-      terminated: 'a supprimé {pods}, {count, plural, one {resté Terminating jusqu’à son} other {restés Terminating jusqu’à leur}} arrêt par le kubelet'
-      rolled-out: 'Le modèle de pod a changé : le contrôleur a remplacé {replaced}{isListed, select, true { par {pods}} other {}}.'
-      ready: 'Résultat : {object} a {ready, plural, one {# pod} other {# pods}} Ready sur {desired}.'
+      gone: '{object} {count, plural, one {a} other {ont}} disparu d’etcd.'
+      same-name: '{writer} a remplacé {pods} par {count, plural, one {un nouveau pod du même nom} other {de nouveaux pods de mêmes noms}}.'
+      rollout: 'Le {verb, select, restart {redémarrage} undo {retour arrière} other {rollout}} a remplacé {replaced} par {pods}.'
+      restarts: '{object} {count, plural, one {est toujours le même pod : le kubelet a redémarré {containers, plural, one {son conteneur} other {ses conteneurs}}} other {sont toujours les mêmes pods : dans chacun, le kubelet a redémarré un conteneur}} {restarts, plural, one {une} other {#}} fois.'
+      completions: '{object} {count, plural, one {est} other {sont}} maintenant {status}, avec {after} exécutions réussies.'
+      status: '{object} {count, plural, one {est} other {sont}} {isBack, select, true {de nouveau} other {maintenant}} {isFailure, select, true {en } other {}}{status}.'
+      readiness: '{object} {count, plural, one {est} other {sont}} {isReady, select, true {maintenant Ready} other {toujours {isFailure, select, true {en } other {}}{status}, mais {count, plural, one {n’est} other {ne sont}} plus Ready}}.'
+      pods: '{object} {count, plural, one {a} other {ont}} {isBack, select, true {de nouveau} other {maintenant}} {desired, plural, =0 {0 pod} other {{ready, plural, one {# pod prêt} other {# pods prêts}} sur {desired}}}.'
+      column: 'Dans {object}, {detail} {change, select, removed {est maintenant vide} set {vaut maintenant {after}} changed {est passé de {before} à {after}} other {a changé}}.'
+      endpoints: '{object} {change, select, replaced {liste maintenant {pods} au lieu de {replaced}} removed {ne liste plus {pods}} added {liste maintenant aussi {pods}} ready {marque maintenant {pods} comme Ready} unready {marque maintenant {pods} comme non Ready} other {liste maintenant {pods}}}.'
+      kept: '{object} {count, plural, one {a} other {ont}} gardé {ready, plural, one {{count, plural, one {son} other {leur}} pod} other {{count, plural, one {ses} other {leurs}} # pods}} tout du long.'
+      stayed: '{object} {count, plural, one {est resté} other {sont restés}} {isFailure, select, true {en } other {}}{status}.'
+      unchanged: 'Aucun {kind, select, pod {pod} Node {nœud} other {objet {kind}}} n’a changé.'
+      untouched: '{verb, select, patch {Le patch} label {Le label} annotate {L’annotation} cordon {Le cordon} taint {Le taint} other {La commande précédente}} n’a changé aucun {kind, select, pod {pod} Node {nœud} other {objet {kind}}}.'
     unwatched: Ces watches ne portent que sur les {resources}.
     skipped: '« … » signale des révisions omises : étapes passées, autres ressources et autres MODIFIED.'
     resumed: '{subject} {count, plural, one {reprend} other {reprennent}} à {versions, plural, one {la resourceVersion {resourceVersion}} other {leur dernière resourceVersion}}. {hasEvents, select, true {Le watch cache rejoue les événements manqués, dans l’ordre.} other {Aucun événement manqué ne correspond.}}'
-    simplified: 'Omis : les champs mineurs, et les écritures des contrôleurs ailleurs. +N compte les autres MODIFIED.'
+    simplified: 'Omis : les champs mineurs, et les écritures des contrôleurs ailleurs. +N compte les autres MODIFIED.'
     # For copies of a released watch script.
     repeats: 'Cela se répète {count, plural, one {une} =2 {deux} other {#}} fois.'
     counted: '{subject} {count, plural, one {reçoit} other {reçoivent}} {counts}{hasOthers, select, true {, pour {object}} other {}}.'

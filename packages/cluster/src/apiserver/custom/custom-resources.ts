@@ -135,7 +135,7 @@ function evaluateJsonPath(object: Unstructured, path: string): unknown {
   )
 }
 
-function createCustomPrinter({
+export function createCustomPrinter({
   additionalPrinterColumns: columns = [{ name: 'Age', type: 'date', jsonPath: '.metadata.creationTimestamp' }],
 }: Unstructured): TablePrinter {
   return {

@@ -1,235 +1,198 @@
-/** The last caption, which says what the last command has caused. It quotes only numbers that the timeline shows. */
-import type { Unstructured } from '#cluster/apiserver'
-import type { Phrase, Text, TimelineColumn } from '#scenes/frames'
-import type { CommandContext } from './list-deliveries.ts'
-import type { PodRevision, Revision } from './list-revisions.ts'
-import type { ObjectNamer } from './name-subjects.ts'
-import { formatPodStatus } from '#cluster/apiserver'
-import { findResult, isReady, startsTerminating } from './classify-revision.ts'
-import { describeWriter, summarizeStep } from './describe-revisions.ts'
-import { findCause } from './find-cause.ts'
-import { isPodRevision } from './is-kind.ts'
-import { listClients } from './list-deliveries.ts'
-import { addNamespace } from './name-subjects.ts'
-import { createPhrase } from './phrases.ts'
-import { formatNames, joinNames, joinSentences } from './watch-captions.ts'
+/** The last caption, which compares the watched objects before and after, and says what hasn't changed. */
+import type { Phrase } from '#scenes/frames'
+import type { Comparison } from './compare-object.ts'
+import type { Finding } from './explain-lifecycle.ts'
+import type { ObjectHistory } from './list-histories.ts'
+import type { Revision } from './list-revisions.ts'
+import type { ObjectPrinter, StepContext } from './print-objects.ts'
+import type { RecordedWrite } from './record-writes.ts'
+import { resourceTypes } from '#cluster/apiserver'
+import { isStatusUpdate } from './classify-revision.ts'
+import { compareObject, describeConstancy } from './compare-object.ts'
+import { explainLifecycle } from './explain-lifecycle.ts'
+import { createOutcome, explainEndpoints, explainObstacle } from './explain-state.ts'
+import { groupBy } from './group-by.ts'
+import { listDeliveries } from './list-deliveries.ts'
+import { listHistories, listLastWrites } from './list-histories.ts'
+import { formatKind } from './name-objects.ts'
+import { fitsCaption, joinSentences, nameObjects, selectFitting } from './sentences.ts'
+import { explainWatchers } from './watch-captions.ts'
 
-export interface CommandEffects {
-  /** Of the last command. */
-  context: CommandContext
-  /** Those of the last command. If that is `sleep`, they start with those of the command before it. */
-  revisions: readonly Revision[]
-  /** All columns, with their caches. */
-  columns: readonly TimelineColumn[]
-  getName: ObjectNamer
+export interface Outcome {
+  phrase: Phrase
+  /** The one whose row the caption is about. */
+  revision?: Revision
 }
 
-/** In characters. Longer names are counted instead. */
-const MAX_NAMES_LENGTH = 40
-const MAX_NAMES = 3
+const MAX_SENTENCES = 3
+/** These say most, in this order. Of the others, the latest comes first. */
+const LEADING_KEYS = [
+  /\.(?:unschedulable|rejected|replica-failure)$/,
+  /\.restarts$/,
+  /\.(?:counted|resized|rollout|same-name)$/,
+  /^reasons\./,
+]
+const RE_COMMAND_VERB = /\b(?:patch|label|annotate|cordon|taint)\b/
 
-const createOutcome = (key: string, params?: Phrase['params']) => createPhrase(`outcomes.${key}`, params)
-const isBinding = ({ request }: Revision) => request.resource === 'pods/binding'
-const getOwner = ({ object }: Revision): string | undefined => object.metadata.ownerReferences?.[0]?.uid
+function getOrder({ phrase, revision }: Finding): number {
+  const index = LEADING_KEYS.findIndex(pattern => pattern.test(phrase.key))
+  if (index >= 0) return index
 
-/** The ReplicaSets of a Deployment count as one workload. An orphan has that of its last owner. */
-function getWorkload({ object, previous = object }: Revision): string | undefined {
-  const { namespace, labels, ownerReferences } = (object.metadata.ownerReferences ? object : previous).metadata
-  const owner = ownerReferences?.[0]
-  return owner && `${namespace}/${owner.kind}/${owner.name.replace(`-${labels?.['pod-template-hash']}`, '')}`
+  // An Event only reports what another revision did.
+  return LEADING_KEYS.length + Number(revision.object.kind === 'Event')
 }
 
-/** `A and B`, or `5 pods`. */
-export function nameObjects(
-  objects: readonly Unstructured[],
-  getName: ObjectNamer,
-  maxLength = MAX_NAMES_LENGTH,
-): Text {
-  const names = objects.flatMap(object => addNamespace(getName(object), object) ?? [])
-  const isListed = names.length === objects.length && names.length <= MAX_NAMES && names.join().length <= maxLength
-  if (isListed) return joinNames(names.sort())
-
-  return createOutcome('objects', { count: objects.length, isPod: String(objects.every(({ kind }) => kind === 'Pod')) })
+/** The last row that changes one of its cells. */
+function findLastChange({ received, columns }: ObjectHistory): Revision | undefined {
+  const isChange = ({ object, previous }: Revision) =>
+    !previous || columns.some(({ hasChanged }) => hasChanged(previous, object))
+  return received.findLast(isChange) ?? received.at(-1)
 }
 
-function namePods({ getName }: CommandEffects, revisions: readonly Revision[], maxLength?: number): Text {
-  const pods = revisions.map(({ object }) => object)
-  const names = nameObjects(pods, getName, maxLength)
+/** One sentence for all objects of which `compare` says the same. */
+function explainAlike(
+  printer: ObjectPrinter,
+  histories: readonly ObjectHistory[],
+  compare: (printer: ObjectPrinter, history: ObjectHistory) => Comparison | undefined,
+): { phrase: Phrase; group: ObjectHistory[] }[] {
+  const compared = histories.flatMap(history => {
+    const comparison = compare(printer, history)
+    return comparison ? [{ history, comparison }] : []
+  })
 
-  // A letter needs no kind.
-  return names === addNamespace(pods[0]!.metadata.name, pods[0]!) ? `pod ${names}` : names
-}
-
-function findColumn({ columns }: CommandEffects, { number }: Revision): number {
-  return columns.findIndex(({ revisions }) => revisions.includes(number))
-}
-
-function findLatest({ revisions }: CommandEffects, { object }: PodRevision): PodRevision {
-  return revisions.filter(isPodRevision).findLast(revision => revision.object.metadata.uid === object.metadata.uid)!
-}
-
-/** For each pod, the revision with which it starts to go, or to be left alone by its owner. */
-function listDepartures(pods: readonly PodRevision[]): PodRevision[] {
-  const departs = (pod: PodRevision) =>
-    pod.type === 'DELETED' || startsTerminating(pod) || (!getOwner(pod) && pod.previous?.metadata.ownerReferences)
-  const departures = pods.filter(departs)
-
-  return departures.filter(
-    pod => pod === departures.find(({ object }) => object.metadata.uid === pod.object.metadata.uid),
-  )
-}
-
-/** The counts before and at the controller's first write, if they explain how many pods it adds or removes. */
-function explainCount(
-  effects: CommandEffects,
-  writes: readonly PodRevision[],
-  difference: number,
-  action: Phrase,
-): Phrase | undefined {
-  const index = findColumn(effects, writes[0]!)
-  if (index < 0 || writes.some(({ request }) => request.by !== 'replicaset-controller')) return undefined
-
-  const findCount = (column?: TimelineColumn) =>
-    column?.cells.find(({ cache }) => cache?.replicas && !cache.isStale)?.cache!.replicas
-  const previous = effects.columns[index - 1]
-  const isEmpty = previous?.cells.every(({ cache }) => cache?.size === 0)
-  const before = findCount(previous) ?? (isEmpty ? { current: 0, desired: 0 } : undefined)
-  const desired = findCount(effects.columns[index])?.desired
-  if (!before || desired !== before.current + difference) return undefined
-
-  return createOutcome(before.desired === desired ? 'counted' : 'resized', { current: before.current, desired, action })
-}
-
-/** With a cause: `The owner was deleted, so the garbage collector deleted A.` */
-function explainWriter({ request }: Revision, action: Phrase, cause?: string): Phrase {
-  const writer = createPhrase(cause ? 'later-writer' : 'writer', { ...describeWriter(request), writers: 1 })
-  const sentence = createOutcome('acted', { writer, action })
-
-  return cause ? createPhrase('because', { cause: createPhrase(`causes.${cause}`), write: sentence }) : sentence
-}
-
-function explainReplacement(
-  effects: CommandEffects,
-  created: readonly PodRevision[],
-  departed: readonly PodRevision[],
-): Phrase {
-  const pods = namePods(effects, created, MAX_NAMES_LENGTH / 2)
-  const replaced = namePods(effects, departed, MAX_NAMES_LENGTH / 2)
-  const getVersion = ({ object: { metadata } }: PodRevision) =>
-    metadata.labels?.['pod-template-hash'] ?? metadata.labels?.['controller-revision-hash']
-  const first = created[0]!
-  const isSameWriter = first.request.by === departed[0]!.request.by
-  const isRollout = isSameWriter && startsTerminating(departed[0]!) && getVersion(first) !== getVersion(departed[0]!)
-  const keepsNames = created.every(({ key }) => departed.some(pod => pod.key === key))
-  if (isRollout && !keepsNames)
-    return createOutcome('rolled-out', { pods, replaced, isListed: String(created.length <= MAX_NAMES) })
-
-  const action = createOutcome(keepsNames ? 'recreated' : 'replaced', { pods, replaced })
-  const cause = isRollout ? 'template' : undefined
-  return explainCount(effects, created, created.length, action) ?? explainWriter(first, action, cause)
-}
-
-/** Says how the pods have ended up, if the timeline shows the same state for all. They are created, or else bound. */
-function explainStart(effects: CommandEffects, writes: readonly PodRevision[]): Phrase {
-  const first = writes[0]!
-  const params = { pods: namePods(effects, writes), type: first.type, count: writes.length }
-  const counted = explainCount(effects, writes, writes.length, createOutcome('started', { ...params, status: 'none' }))
-  if (counted) return counted
-
-  const shown = effects.revisions.filter(isPodRevision).filter(revision => findColumn(effects, revision) >= 0)
-  const findStatus = (pod: PodRevision) => {
-    const status = formatPodStatus(findLatest(effects, pod).object)
-    return shown.some(({ key, object }) => key === pod.key && formatPodStatus(object) === status) ? status : 'none'
-  }
-  const statuses = new Set(writes.map(findStatus))
-  const status = statuses.size === 1 ? findStatus(first) : 'none'
-  const binding = shown.find(revision => revision.key === first.key && isBinding(revision))
-  const node = writes.length === 1 && binding ? binding.object.spec.nodeName! : 'none'
-
-  return explainWriter(first, createOutcome('started', { ...params, status, node }))
-}
-
-function explainDeletion(effects: CommandEffects, departed: readonly PodRevision[]): Phrase | undefined {
-  const isGone = (pod: PodRevision) => findLatest(effects, pod).type === 'DELETED'
-  if (!departed.every(pod => startsTerminating(pod) && isGone(pod))) return undefined
-
-  const first = departed[0]!
-  const pods = namePods(effects, departed)
-  const isByKubelet = findLatest(effects, first).request.client.startsWith('kubelet')
-  const key = first.request.client === 'kubectl' && isByKubelet ? 'terminated' : 'deleted'
-  const action = createOutcome(key, { pods, count: departed.length })
-  const { context } = effects
-  const cause = findCause(context, first, summarizeStep([first], context.write.command, context.input))
-  return explainCount(effects, departed, -departed.length, action) ?? explainWriter(first, action, cause)
-}
-
-function hasOneWriter(revisions: readonly Revision[]): boolean {
-  return new Set(revisions.map(({ request }) => request.by ?? request.client)).size === 1
-}
-
-/** Says who created pods and who deleted others, in their order, without claiming that one replaces the other. */
-function explainBoth(
-  effects: CommandEffects,
-  created: readonly PodRevision[],
-  departed: readonly PodRevision[],
-): Phrase | undefined {
-  const pods = namePods(effects, created, MAX_NAMES_LENGTH / 2)
-  const creation = createOutcome('started', { pods, type: 'ADDED', count: created.length, status: 'none' })
-  const counted = explainCount(effects, created, created.length, creation)
-  if (counted || !hasOneWriter(departed) || !departed.every(startsTerminating)) return counted
-
-  const deletion = createOutcome('deleted', { pods: namePods(effects, departed, MAX_NAMES_LENGTH / 2) })
-  const sentences = [explainWriter(created[0]!, creation), explainWriter(departed[0]!, deletion)]
-  return joinSentences(created[0]!.number < departed[0]!.number ? sentences : sentences.reverse())
-}
-
-function explainPods(effects: CommandEffects): Phrase | undefined {
-  const pods = effects.revisions.filter(isPodRevision)
-  const created = pods.filter(({ type }) => type === 'ADDED')
-  const isNew = ({ object }: PodRevision) => created.some(pod => pod.object.metadata.uid === object.metadata.uid)
-  const departed = listDepartures(pods).filter(pod => !isNew(pod))
-  if (created.length === 0 && departed.length > 0)
-    return hasOneWriter(departed) ? explainDeletion(effects, departed) : undefined
-
-  // The last step says why a pod doesn't run.
-  const hasStarted = ({ type, object }: PodRevision) =>
-    type !== 'DELETED' && (isReady(object) || findResult(object) === 'Succeeded')
-  const started = created.length > 0 ? created : pods.filter(isBinding)
-  if (!hasOneWriter(started) || !started.every(pod => hasStarted(findLatest(effects, pod)))) return undefined
-
-  if (departed.length === 0) return explainStart(effects, started)
-
-  const [workload, ...others] = new Set([...started, ...departed].map(getWorkload))
-  const isReplacement = started.length === departed.length && workload && others.length === 0
-  return isReplacement ? explainReplacement(effects, started, departed) : explainBoth(effects, started, departed)
-}
-
-/** Without a watch on the pods, a workload's status tells how they have ended up. */
-function explainReadiness(effects: CommandEffects): Phrase | undefined {
-  const last = effects.revisions.findLast(revision => findColumn(effects, revision) >= 0)
-  const ready = last?.object.status?.readyReplicas
-  if (!ready || ready === last.previous?.status?.readyReplicas) return undefined
-
-  return createOutcome('ready', {
-    object: effects.context.label([last]).name,
-    ready,
-    desired: last.object.spec.replicas,
+  return groupBy(compared, ({ comparison }) => JSON.stringify(comparison)).map(items => {
+    const [key, params] = items[0]!.comparison
+    const group = items.map(({ history }) => history)
+    const object = nameObjects(
+      printer,
+      group.map(({ after }) => after),
+      { isFirst: key !== 'column' },
+    )
+    return { phrase: createOutcome(key, { ...params, object, count: group.length }), group }
   })
 }
 
-/** Returns undefined if the caption of the last step says it best. */
-export function explainOutcome(effects: CommandEffects): Phrase | undefined {
-  const outcome = explainPods(effects) ?? explainReadiness(effects)
-  const cellsByColumn = effects.revisions
-    .flatMap(revision => effects.columns[findColumn(effects, revision)] ?? [])
-    .map(({ cells }) => cells)
-  const isUnmatched = (lane: number) =>
-    cellsByColumn.every(cells => cells[lane]!.events.length === 0) &&
-    cellsByColumn.some(cells => cells[lane]!.missReason === 'no-match')
+/** What only a condition, a selector or an endpoint's pod explains. */
+function explainSpecially(
+  context: StepContext,
+  history: ObjectHistory,
+  all: readonly ObjectHistory[],
+): Finding | undefined {
+  const { printer } = context
+  const { before, after, revisions, received } = history
+  const last = revisions.at(-1)!
 
-  const clients = listClients(effects.context)
-  if (!outcome || !clients.every((_, lane) => isUnmatched(lane))) return outcome
+  const reports = all.flatMap(other => (other === history ? [] : other.revisions.slice(-1))).filter(isStatusUpdate)
+  const obstacles = isStatusUpdate(last) ? explainObstacle(printer, [...reports, last]) : []
+  const obstacle = obstacles.find(phrase => fitsCaption([phrase])) ?? obstacles.at(-1)
+  if (obstacle) return { phrase: obstacle, revision: received.at(-1)! }
 
-  const { subject, count } = formatNames(clients.map(({ name }) => name))
-  return joinSentences([outcome, { key: 'reasons.unmatched', params: { subject, count } }])
+  const conversions = received.filter(revision =>
+    listDeliveries(context, [revision]).some(({ events }) => events.some(({ isConverted }) => isConverted)),
+  )
+  const conversion = conversions.at(-1)
+  if (before && conversion) return { phrase: explainWatchers(context, [conversion], false)[0]!, revision: conversion }
+
+  const phrase = explainEndpoints(printer, before, after)
+  return phrase && { phrase, revision: findLastChange(history)! }
+}
+
+/** `histories` are of one kind. */
+function listFindings(context: StepContext, histories: readonly ObjectHistory[]): Finding[] {
+  const { printer } = context
+  const changed = histories.filter(({ received }) => received.length > 0)
+  const living = changed.filter(({ isGone }) => !isGone)
+
+  const special = new Map(living.map(history => [history, explainSpecially(context, history, living)]))
+  const ordinary = living.filter(history => !special.get(history))
+  const compared = explainAlike(printer, ordinary, compareObject)
+  const isExplained = (history: ObjectHistory) =>
+    special.get(history) ?? compared.some(({ group }) => group.includes(history))
+
+  const findings = [
+    ...[...special.values()].flatMap(finding => finding ?? []),
+    ...compared.map(({ phrase, group }) => ({ phrase, revision: findLastChange(group.at(-1)!)! })),
+    ...explainLifecycle(
+      context,
+      changed.filter(history => !isExplained(history)),
+    ),
+  ]
+  const distinct = groupBy(findings, ({ phrase }) => JSON.stringify(phrase)).map(group => group.at(-1)!)
+  return distinct.sort(compareFindings)
+}
+
+function compareFindings(a: Finding, b: Finding): number {
+  return getOrder(a) - getOrder(b) || b.revision.number - a.revision.number
+}
+
+const changesKind = ({ revisions }: RecordedWrite, kind: string) => revisions.some(({ object }) => object.kind === kind)
+
+/** A custom kind's name may come from a file, so it has the author's plural. */
+function nameKind({ input, write }: StepContext, kind: string): Phrase['params'] {
+  const { resource } = input.watchers[write.watchers.findIndex(watcher => watcher.kind === kind)]!
+  const isBuiltIn = resourceTypes.some(type => type.kind === kind)
+  return { kind: isBuiltIn ? formatKind({ kind }) : resource }
+}
+
+/** "The patch changed no pod", if the command before the last left the objects of the main finding's kind alone. */
+function explainPreviousCommand(context: StepContext, histories: readonly ObjectHistory[], kind?: string): Phrase[] {
+  const { recording } = context.printer
+  const previous = recording
+    .slice(0, -listLastWrites(recording).length)
+    .findLast(({ action }) => action?.verb !== 'sleep')
+  if (!kind || !previous || previous.action || previous.noRevision) return []
+
+  const writes = recording.slice(recording.indexOf(previous), -listLastWrites(recording).length)
+  const hadObjects = histories.some(({ before }) => before?.kind === kind)
+  if (!hadObjects || writes.some(write => changesKind(write, kind))) return []
+
+  const [verb] = RE_COMMAND_VERB.exec(previous.command) ?? []
+  const isDistinct = verb && !context.write.command.includes(verb)
+  return [createOutcome('untouched', { ...nameKind(context, kind), verb: isDistinct ? verb : 'other' })]
+}
+
+/** A command's only revision is told by its events, unless it is just MODIFIED for all. */
+function explainSoleRevision(context: StepContext, revisions: readonly Revision[]): Finding[] {
+  const [revision, ...others] = revisions
+  if (!revision || others.length > 0) return []
+
+  const phrases = explainWatchers(context, revisions, false)
+  return phrases.every(({ key }) => key === 'reasons.modified') ? [] : phrases.map(phrase => ({ phrase, revision }))
+}
+
+/** `context` is that of the last command. Returns undefined if the caption of its last step says it best. */
+export function explainOutcome(context: StepContext): Outcome | undefined {
+  const { input, write, printer } = context
+  const writes = listLastWrites(printer.recording)
+  const revisions = writes.flatMap(({ revisions }) => revisions)
+  const isIdleAction = revisions.length === 0 && write.action?.verb !== 'sleep'
+  if (input.hasCaptions || input.continues || isIdleAction) return undefined
+
+  const histories = listHistories(printer)
+  const findingsByKind = groupBy(histories, ({ after }) => after.kind)
+    .map(group => listFindings(context, group))
+    .filter(({ length }) => length > 0)
+    .sort((a, b) => compareFindings(a[0]!, b[0]!))
+  const sole = explainSoleRevision(context, revisions)
+  const [main = [], ...others] = sole.length > 0 ? [sole] : findingsByKind
+  const kind = main[0]?.revision.object.kind
+
+  const idleKinds = [...new Set(write.watchers.map(watcher => watcher.kind))].filter(
+    watched => !writes.some(other => changesKind(other, watched)),
+  )
+  if (main.length === 0 && revisions.some(({ object }) => write.watchers.some(watcher => watcher.kind === object.kind)))
+    return undefined
+
+  const previous = sole.length > 0 ? [] : explainPreviousCommand(context, histories, kind)
+  const siblings = histories.filter(({ after }) => after.kind === kind && sole.length === 0)
+  const sentences = selectFitting([
+    ...main.map(({ phrase }) => phrase),
+    ...previous,
+    ...idleKinds.map(idle => createOutcome('unchanged', nameKind(context, idle))),
+    ...others.map(findings => findings[0]!.phrase),
+    ...explainAlike(printer, siblings, describeConstancy).map(({ phrase }) => phrase),
+  ]).slice(0, MAX_SENTENCES)
+
+  const inOrder = sentences.toSorted((a, b) => Number(previous.includes(b)) - Number(previous.includes(a)))
+  return { phrase: joinSentences(inOrder), revision: main[0]?.revision }
 }

@@ -1,12 +1,11 @@
 /** The captions for 410 Gone, and for the list that follows it. */
 import type { Phrase } from '#scenes/frames'
 import type { ClientWatch, CommandContext } from './list-deliveries.ts'
-import type { ObjectNamer } from './name-subjects.ts'
-import { nameObjects } from './explain-outcome.ts'
+import type { ObjectPrinter, StepContext } from './print-objects.ts'
 import { listClients } from './list-deliveries.ts'
 import { createPhrase } from './phrases.ts'
 import { compareCaches, replayResponses } from './replay-responses.ts'
-import { formatNames } from './watch-captions.ts'
+import { nameObjects, nameWatchers } from './sentences.ts'
 
 /** In characters. The caption may have three lists of names. */
 const MAX_NAMES_LENGTH = 14
@@ -17,12 +16,12 @@ function listExpired(context: CommandContext): ClientWatch[][] {
     .filter(({ length }) => length > 0)
 }
 
-/** Those of the lanes that are behind by as much as the first. */
-function getParams(lanes: readonly ClientWatch[][]): NonNullable<Phrase['params']> {
+/** Those of the clients that are behind by as much as the first. */
+function getParams(clients: readonly ClientWatch[][]): NonNullable<Phrase['params']> {
   const getRevision = (watches: readonly ClientWatch[]) => Math.min(...watches.map(({ offlineSince }) => offlineSince!))
-  const revision = getRevision(lanes[0]!)
-  const { subject, count } = formatNames(
-    lanes.filter(lane => getRevision(lane) === revision).map(lane => lane[0]!.name),
+  const revision = getRevision(clients[0]!)
+  const { subject, count } = nameWatchers(
+    clients.filter(client => getRevision(client) === revision).map(client => client[0]!.name),
   )
 
   return { subject, count, revision: String(revision), isNamed: String(typeof subject === 'string' || count > 1) }
@@ -32,8 +31,8 @@ export function explainExpiry(context: CommandContext): Phrase {
   return createPhrase('expired', getParams(listExpired(context)))
 }
 
-/** What a lane's new lists change in its cache: `drops B`. */
-function listChanges(watches: readonly ClientWatch[], getName: ObjectNamer): Phrase[] {
+/** What a client's new lists change: `drops B`. */
+function listChanges(watches: readonly ClientWatch[], printer: ObjectPrinter): Phrase[] {
   const readCache = (moment: 'before' | 'after') =>
     new Map(
       watches.flatMap(({ kind, responses, received }) => [
@@ -44,17 +43,20 @@ function listChanges(watches: readonly ClientWatch[], getName: ObjectNamer): Phr
 
   return (['dropped', 'added', 'updated'] as const)
     .filter(change => difference[change].length > 0)
-    .map(change =>
-      createPhrase(`relist.${change}`, { objects: nameObjects(difference[change], getName, MAX_NAMES_LENGTH) }),
-    )
+    .map(change => {
+      const objects = nameObjects(printer, difference[change], { isBare: true, maxLength: MAX_NAMES_LENGTH })
+      return createPhrase(`relist.${change}`, { objects })
+    })
 }
 
-/** It is about the first lane whose cache changes, and any that do the same. */
-export function explainRelist(context: CommandContext, getName: ObjectNamer): Phrase {
-  const lanes = listExpired(context)
-  const changesByLane = lanes.map(watches => listChanges(watches, getName))
-  const changes = changesByLane.find(({ length }) => length > 0) ?? []
-  const params = getParams(lanes.filter((_, lane) => JSON.stringify(changesByLane[lane]) === JSON.stringify(changes)))
+/** It is about the first client whose objects change, and any that do the same. */
+export function explainRelist(context: StepContext): Phrase {
+  const clients = listExpired(context)
+  const changesByClient = clients.map(watches => listChanges(watches, context.printer))
+  const changes = changesByClient.find(({ length }) => length > 0) ?? []
+  const params = getParams(
+    clients.filter((_, client) => JSON.stringify(changesByClient[client]) === JSON.stringify(changes)),
+  )
 
   const actions = [
     createPhrase('relist.listed'),

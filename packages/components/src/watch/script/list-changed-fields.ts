@@ -1,26 +1,26 @@
-/** Compares two versions of an object, as in `spec.nodeName: node-2`. */
+/** Compares two versions of an object, field by field. */
 import type { Unstructured } from '#cluster/apiserver'
 import type { Condition } from '#cluster/objects'
 import { isDeepEqual, isObject } from '#cluster/json'
 
 export interface ChangedField {
+  /** As in `spec.nodeName`. */
   path: string
-  isRemoved: boolean
-  /** In YAML's flow style. Missing for a timestamp and for a Secret's fields. */
-  value?: string
-  /** Replaces the value of a list whose items have no names. */
-  itemCount?: number
+  /** Reads it from any object. To publish a value, use an `ObjectPrinter`. */
+  read: (object: Unstructured) => any
 }
 
 /** What changes along with other fields. */
 const RE_BOOKKEEPING = /^metadata\.(?:resourceVersion|generation|managedFields)$|\.lastTransitionTime$|\/last-/
 const RE_CONTAINER_STATUSES = /^status\.(?:initC|c)ontainerStatuses$/
-const RE_TIMESTAMP = /^\d{4}-\d\d-\d\dT[\d:.]+Z$/
-/** An annotation can hold a copy of the data. */
-const RE_SECRET_FIELD = /^(?!metadata\.labels\b)/
-/** Its whole path leaves no room for the object. */
+const RE_TIMESTAMP = /^\d{4}-\d\d-\d\dT([\d:]{8})[\d.]*Z$/
 const WAITING_REASON = 'state.waiting.reason'
-const RE_DOMAIN = /^[\w.-]+(?=\/)/
+const LABEL_PREFIX = 'metadata.labels.'
+const SYSTEM_TAINT_PREFIX = 'node.kubernetes.io/'
+/** Only the end of a path fits in a header. */
+const RE_PATH_START = /^.*\/|^.*\]\.|^.*\.annotations\.|^(?:spec\.template\.)?(?:metadata|spec)\.|^status\.|^…state\./
+const RE_CONDITION = /^conditions\[(.*)\]$/
+const RE_DOMAIN = /^.*\//
 const MAX_VALUE_LENGTH = 48
 
 /** The fields that say most come first. Only those of the first rank that has changed are listed. */
@@ -35,64 +35,73 @@ const RANKS = [
   /^(?:metadata|status)\b/,
 ]
 
+/** Without its domain. Returns undefined if the field is no label. */
+export function findLabelKey({ path }: ChangedField): string | undefined {
+  return path.startsWith(LABEL_PREFIX) ? path.slice(LABEL_PREFIX.length).replace(RE_DOMAIN, '') : undefined
+}
+
+export function shortenFieldPath({ path }: ChangedField): string {
+  return path.replace(RE_PATH_START, '').replace(RE_CONDITION, '$1')
+}
+
+/** An item of a list stands for its name. Kubernetes' own taints differ by their effect, and owners by their kind. */
+function nameItem(item: any): unknown {
+  if (String(item?.key).startsWith(SYSTEM_TAINT_PREFIX)) return item.effect ?? item.key
+  return (item?.uid ? item.kind : (item?.name ?? item?.key)) ?? item
+}
+
 function formatValue(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(formatValue).join(', ')}]`
-  if (!isObject(value)) return value === '' ? '""' : String(value).replaceAll('\n', '\\n')
+  if (Array.isArray(value)) return value.map(nameItem).map(formatValue).join(',')
+  if (!isObject(value)) return value === '' ? '""' : String(value).replaceAll('\n', '\\n').replace(RE_TIMESTAMP, '$1')
 
   const entries = Object.entries(value).map(([name, item]) => `${name}: ${formatValue(item)}`)
   return `{${entries.join(', ')}}`
 }
 
-function describeField(path: string, value: unknown): ChangedField {
-  if (value === undefined || value === null) return { path, isRemoved: true }
-
-  const text = formatValue(value)
-  const shortText = text.length > MAX_VALUE_LENGTH ? `${text.slice(0, MAX_VALUE_LENGTH - 1)}…` : text
-  return { path, isRemoved: false, value: RE_TIMESTAMP.test(text) ? undefined : shortText }
-}
-
-/** A list of objects is too long to read, so it has only their names, or else its length. */
-function describeList(path: string, items: Unstructured[]): ChangedField {
-  const names = items.map(({ name, key }) => name ?? key)
-  if (names.some(name => typeof name !== 'string')) return { path, isRemoved: false, itemCount: items.length }
-
-  const shortNames = names.map(name => name.replace(RE_DOMAIN, '…'))
-  return describeField(path, shortNames)
+/** Returns undefined if there is no value. A timestamp has only its time of day. */
+export function formatFieldValue(value: unknown): string | undefined {
+  const text = formatValue(value ?? [])
+  return text.length > MAX_VALUE_LENGTH ? `${text.slice(0, MAX_VALUE_LENGTH - 1)}…` : text || undefined
 }
 
 /** Conditions are identified by their type, and only their status counts. */
 function compareConditions(before: Condition[], after: Condition[]): ChangedField[] {
+  const findStatus = (conditions: Condition[] = [], type: string) =>
+    [conditions].flat().find(condition => condition?.type === type)?.status
+
   return after
-    .filter(({ type, status }) => before.find(condition => condition.type === type)?.status !== status)
-    .map(({ type, status }) => describeField(`status.conditions[${type}]`, status))
+    .filter(({ type, status }) => findStatus(before, type) !== status)
+    .map(({ type }) => ({
+      path: `status.conditions[${type}]`,
+      read: ({ status }) => findStatus(status?.conditions, type),
+    }))
 }
 
-function compareValues(before: any, after: any, path: string): ChangedField[] {
+function compareValues(before: any, after: any, field: ChangedField): ChangedField[] {
+  const { path, read } = field
   if (RE_BOOKKEEPING.test(path) || isDeepEqual(before, after)) return []
   // It only moves with the grace period.
   if (path === 'metadata.deletionTimestamp' && before) return []
   // The phase says more than that a container has stopped waiting.
-  if (path.endsWith(WAITING_REASON)) return after ? [describeField(`…${WAITING_REASON}`, after)] : []
+  if (path.endsWith(WAITING_REASON)) return after ? [{ path: `…${WAITING_REASON}`, read }] : []
   if (RE_CONTAINER_STATUSES.test(path)) before ??= after.map(() => ({}))
-  if (path === 'status.conditions') return compareConditions([before ?? []].flat(), [after ?? []].flat())
+  if (path === 'status.conditions') return compareConditions(before, [after ?? []].flat())
+
+  const compareChildren = (key: string | number, childPath: string) =>
+    compareValues(before?.[key], after?.[key], { path: childPath, read: object => read(object)?.[key] })
 
   if (Array.isArray(before) && Array.isArray(after) && before.length === after.length)
-    return after.flatMap((item, index) => compareValues(before[index], item, `${path}[${index}]`))
-
-  if (Array.isArray(after) && after.every(isObject)) return [describeList(path, after)]
-  if (!isObject(before ?? {}) || !isObject(after ?? {})) return [describeField(path, after)]
+    return after.flatMap((_, index) => compareChildren(index, `${path}[${index}]`))
+  if (!isObject(before ?? {}) || !isObject(after ?? {})) return [field]
 
   const names = new Set([...Object.keys(after ?? {}), ...Object.keys(before ?? {})])
-  return [...names].flatMap(name => compareValues(before?.[name], after?.[name], path ? `${path}.${name}` : name))
+  return [...names].flatMap(name => compareChildren(name, path ? `${path}.${name}` : name))
 }
 
 /** Returns the main fields that differ: a change of `spec` leaves out the status that follows from it. */
 export function listChangedFields(before: Unstructured, after: Unstructured): ChangedField[] {
-  const fields = compareValues(before, after, '')
+  const fields = compareValues(before, after, { path: '', read: object => object })
   const rank = RANKS.find(pattern => fields.some(({ path }) => pattern.test(path)))
-  const isSecret = ({ path }: ChangedField) => after.kind === 'Secret' && RE_SECRET_FIELD.test(path)
 
-  return fields
-    .filter(({ path }) => rank!.test(path))
-    .map(field => (isSecret(field) ? { ...field, value: undefined } : field))
+  return fields.filter(({ path }) => rank!.test(path))
 }

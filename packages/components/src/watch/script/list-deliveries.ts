@@ -1,7 +1,6 @@
 /** What each client receives of some revisions, or why it receives nothing. */
 import type { TimelineCell, TimelineEvent } from '#scenes/frames'
 import type { Watcher, WatchInput } from '../input/watch-input.ts'
-import type { ObjectLabeller } from './label-objects.ts'
 import type { Revision } from './list-revisions.ts'
 import type { RecordedWatcher, RecordedWrite } from './record-writes.ts'
 import { ALL_NAMESPACES } from '../input/watch-input.ts'
@@ -11,7 +10,6 @@ import { groupBy } from './group-by.ts'
 export interface CommandContext {
   input: WatchInput
   write: RecordedWrite
-  label: ObjectLabeller
 }
 
 export type ClientWatch = Watcher & RecordedWatcher

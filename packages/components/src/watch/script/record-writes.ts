@@ -1,4 +1,5 @@
 /** Runs kubectl commands on the example cluster, and records what etcd stores and what each watcher receives. */
+import type { Unstructured } from '#cluster/apiserver'
 import type { ReplicaSet, Stored } from '#cluster/objects'
 import type { Simulation } from '#cluster/simulation'
 import type { ShortNames } from '#live/actions'
@@ -69,6 +70,8 @@ export interface RecordedWrite {
   revisions: Revision[]
   /** The ReplicaSets before the command, then their changes, whether or not they are watched. */
   replicaSets?: Pick<Revision<Stored<ReplicaSet>>, 'number' | 'type' | 'object'>[]
+  /** The pods and CustomResourceDefinitions before and after the command, to which other objects refer. */
+  related?: Unstructured[]
   /** In the input's order. */
   watchers: RecordedWatcher[]
   /** The first write also has those of the setup. */
@@ -241,10 +244,15 @@ function listReplicaSetChanges(cluster: Simulation): NonNullable<RecordedWrite['
   )
 }
 
+function listRelated(cluster: Simulation): Unstructured[] {
+  return [...list(cluster, 'pods'), ...list(cluster, 'customresourcedefinitions')]
+}
+
 async function recordWrite(recorder: Recorder, index: number, afterRevision: number): Promise<RecordedWrite> {
   const { cluster, input, clients, podNames } = recorder
   const watchers = clients.map((_, watcher) => prepareWatcher(recorder, watcher, index))
   const startRevision = getCurrentRevision(cluster)
+  const related = listRelated(cluster)
   const existing = list<Stored<ReplicaSet>>(cluster, 'replicasets').map(object => ({
     number: 0,
     type: 'ADDED',
@@ -262,7 +270,9 @@ async function recordWrite(recorder: Recorder, index: number, afterRevision: num
   for (const client of clients) client.receive()
 
   const replicaSets = [...existing, ...listReplicaSetChanges(cluster).filter(({ number }) => number > startRevision)]
-  return { ...write, watchers: watchers.map(finishWatcher), replicaSets, podNames, time: Math.round(cluster.now) }
+  related.push(...listRelated(cluster))
+  const time = Math.round(cluster.now)
+  return { ...write, watchers: watchers.map(finishWatcher), replicaSets, related, podNames, time }
 }
 
 /** The pods that the setup has replaced take no letters, so the slide starts with A. */

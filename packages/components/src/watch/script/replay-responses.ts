@@ -1,7 +1,7 @@
 /** A watcher's cache, from nothing but the lists and events that it has received. */
 import type { Unstructured } from '#cluster/apiserver'
 import type { WatchResponse } from './watch-client.ts'
-import { getObjectId } from './name-subjects.ts'
+import { getObjectId } from './name-objects.ts'
 
 /** Objects by their ID. */
 export type ObjectCache = ReadonlyMap<string, Unstructured>

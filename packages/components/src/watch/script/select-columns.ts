@@ -13,7 +13,7 @@ import {
   startsTerminating,
 } from './classify-revision.ts'
 import { createRequest } from './create-columns.ts'
-import { summarizeStep } from './describe-revisions.ts'
+import { summarizeRevisions } from './describe-revisions.ts'
 import { addTriggers } from './find-trigger.ts'
 import { groupBy } from './group-by.ts'
 import { listChangedFields } from './list-changed-fields.ts'
@@ -64,9 +64,9 @@ function prefer(revisions: readonly Revision[], isPreferred: (revision: Revision
 
 /** Revisions share a column only if they have the same writer and outcome, and the same events in each lane. */
 function getColumnKey(context: CommandContext, revision: Revision): string {
-  const { input, write } = context
+  const { input } = context
   const types = listDeliveries(context, [revision]).map(({ events }) => events.map(({ type }) => type))
-  const { outcome } = summarizeStep([revision], write.command, input)
+  const outcome = summarizeRevisions([revision])
 
   return JSON.stringify([getAction(revision), createRequest(input, revision.request), outcome, types])
 }

@@ -44,6 +44,7 @@ export interface WatchClient {
 /** Longer than all commands together, so that the API server never ends the watch. */
 const TIMEOUT_SECONDS = '86400'
 const GONE = 410
+const RE_LIST_SUFFIX = /List$/
 const CRD_RESOURCE: ServedResource = {
   group: 'apiextensions.k8s.io',
   version: 'v1',
@@ -81,10 +82,12 @@ function getCollectionPath({ group, version, resource, namespaced }: ServedResou
 /** @throws SceneInputError */
 function listObjects(cluster: Simulation, path: string, inputPath: string): WatchResponse {
   const { status, body } = sendAndWait(cluster, clusterHandlers, 'kubectl', { method: 'GET', path })!
-  const { message, metadata, items } = body as Unstructured
+  const { kind, apiVersion, message, metadata, items } = body as Unstructured
   if (status !== 200) throw new SceneInputError(`${inputPath}: the API server refuses the selector: ${message}`)
 
-  return { type: 'LIST', revision: Number(metadata.resourceVersion), objects: items }
+  // The items of a list lack their kind.
+  const objects = items.map((item: Unstructured) => ({ kind: kind.replace(RE_LIST_SUFFIX, ''), apiVersion, ...item }))
+  return { type: 'LIST', revision: Number(metadata.resourceVersion), objects }
 }
 
 /** The resource must have been listed, so that the API server has a cache for it. */

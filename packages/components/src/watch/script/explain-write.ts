@@ -1,0 +1,98 @@
+/** Says who has written a step's revisions, and what they change. */
+import type { Phrase } from '#scenes/frames'
+import type { Revision } from './list-revisions.ts'
+import type { ObjectPrinter, StepContext } from './print-objects.ts'
+import { countAddedTaints, findResult, isScaleDown, isStatusUpdate } from './classify-revision.ts'
+import { describeWriter, summarizeRevisions } from './describe-revisions.ts'
+import { explainEndpoints, explainObstacle, listLatest, quoteStatus } from './explain-state.ts'
+import { findLabelKey, shortenFieldPath } from './list-changed-fields.ts'
+import { createPhrase } from './phrases.ts'
+import { HIDDEN, NONE } from './public-values.ts'
+import { nameObjects, nameWriter } from './sentences.ts'
+
+/** A key below `scene.watch.writes`, and the parameters that only it needs. */
+type Wording = [key: string, params?: Phrase['params']]
+
+/** The field that all revisions change, and no other. */
+function describeUpdate({ listFields, getField }: ObjectPrinter, main: readonly Revision[]): Wording[] {
+  if (main.every(revision => countAddedTaints(revision) > 0)) return [['tainted']]
+  if (main.every(revision => countAddedTaints(revision) < 0)) return [['untainted']]
+
+  const changes = main.flatMap(revision =>
+    listFields(revision).map(field => ({ field, value: getField(revision.object, field) })),
+  )
+  const [first] = changes
+  if (!first || changes.some(({ field, value }) => field.path !== first.field.path || value !== first.value)) return []
+
+  const label = findLabelKey(first.field)
+  if (!label) return [['changed', { detail: shortenFieldPath(first.field) }]]
+  return [
+    first.value === NONE ? ['unlabelled', { detail: label }] : ['labelled', { detail: `${label}=${first.value}` }],
+  ]
+}
+
+/** What the last revision changes in kubectl's columns, if the other objects end up the same. */
+function describeReport(printer: ObjectPrinter, main: readonly Revision[]): Wording[] {
+  const { object, previous = object } = main.at(-1)!
+  const before = printer.getCells(previous)
+  const after = printer.getCells(object)
+  const header = Object.keys(after).find(name => before[name] !== after[name])
+  if (!header || listLatest(main).some(other => printer.getCells(other)[header] !== after[header])) return []
+
+  const status = quoteStatus(printer, object)
+  const restarts = Number(after.RESTARTS)
+  if (status && restarts > Number(before.RESTARTS ?? Infinity)) return [['restarted', { ...status, restarts }]]
+  if (header === 'STATUS') return status ? [['reported', status]] : []
+
+  const isTelling = object.kind !== 'Pod' && after[header] !== HIDDEN
+  return isTelling ? [['column', { detail: header, after: after[header]! }]] : []
+}
+
+/** The wordings that say more than the outcome's own. */
+function listWordings(printer: ObjectPrinter, main: readonly Revision[], outcome: string): Wording[] {
+  const objects = listLatest(main)
+  const quoteSole = (values: readonly string[]): Wording[] =>
+    new Set(values).size === 1 ? [[outcome, { detail: values[0]! }]] : []
+
+  if (outcome === 'bound') return quoteSole(objects.map(({ spec }) => spec.nodeName))
+  if (outcome === 'held') return quoteSole(objects.flatMap(({ metadata }) => metadata.finalizers))
+  if (outcome === 'changed') return describeUpdate(printer, main)
+
+  return main.every(isStatusUpdate) ? describeReport(printer, main) : []
+}
+
+/** Returns the ways to say it, the most complete first. */
+export function explainWrite({ printer }: StepContext, main: readonly Revision[]): Phrase[] {
+  const last = main.at(-1)!
+  const obstacles = isStatusUpdate(last) ? explainObstacle(printer, main) : []
+  if (obstacles.length > 0) return obstacles
+
+  const objects = listLatest(main)
+  const outcome = summarizeRevisions(main)
+  const { program } = describeWriter(last.request)
+  const writers = new Set(main.map(({ request }) => request.client)).size
+  const params = {
+    writer: nameWriter(last, writers),
+    isApiServer: String(program === 'kube-apiserver'),
+    program,
+    writers,
+    object: nameObjects(printer, objects),
+    objects: objects.length,
+    // Released translations use it.
+    age: '',
+    detail: '',
+    revisions: main.length,
+    result: findResult(last.object) ?? '',
+    deleted: main.filter(({ type }) => type === 'DELETED').length,
+    direction: isScaleDown(last) ? 'down' : 'up',
+    replicas: outcome === 'scaled' ? last.object.spec.replicas : 0,
+  }
+
+  const isUpdate = outcome === 'changed' && objects.length === 1
+  const endpoints = isUpdate ? explainEndpoints(printer, last.previous, last.object) : undefined
+  const wordings: Wording[] = [...listWordings(printer, main, outcome), [outcome]]
+  const phrases = wordings.map(([key, own]) =>
+    createPhrase(`writes.${key}`, { ...params, ...own, hasDetail: String(Boolean(own?.detail)) }),
+  )
+  return endpoints ? [endpoints, ...phrases] : phrases
+}

@@ -1,0 +1,119 @@
+/** What a watch may publish of its objects if it has `files`. A printer's cell or a field can hold anything. */
+import type { Unstructured } from '#cluster/apiserver'
+import type { WatchInput } from '../input/watch-input.ts'
+import type { Revision } from './list-revisions.ts'
+import type { RecordedWrite } from './record-writes.ts'
+import { chooseSteps } from './choose-steps.ts'
+import { getObjectId } from './name-objects.ts'
+
+export interface PublicValues {
+  hasFiles: boolean
+  isName: (object: Unstructured) => boolean
+  /** Whether the names of the fields that it changes are public. */
+  isRevision: (revision: Revision) => boolean
+  /** For one of the `PUBLIC_COLUMNS`. */
+  isCell: (object: Unstructured, header: string, text: string) => boolean
+  isField: (object: Unstructured, path: string, text: string) => boolean
+}
+
+export const HIDDEN = '***'
+export const NONE = '<none>'
+
+/** By built-in kind, the most telling first. */
+export const PUBLIC_COLUMNS: Readonly<Record<string, readonly string[] | undefined>> = {
+  Pod: ['STATUS', 'RESTARTS', 'NODE', 'READY', 'IP'],
+  Node: ['STATUS'],
+  Namespace: ['STATUS'],
+  Deployment: ['READY', 'UP-TO-DATE', 'IMAGES', 'AVAILABLE'],
+  ReplicaSet: ['DESIRED', 'READY', 'IMAGES', 'CURRENT'],
+  StatefulSet: ['READY', 'IMAGES'],
+  DaemonSet: ['DESIRED', 'READY', 'UP-TO-DATE', 'IMAGES', 'CURRENT', 'AVAILABLE'],
+  Job: ['STATUS', 'COMPLETIONS'],
+  CronJob: ['ACTIVE', 'SUSPEND'],
+  HorizontalPodAutoscaler: ['REPLICAS'],
+  PodDisruptionBudget: ['ALLOWED DISRUPTIONS'],
+  Service: ['TYPE', 'CLUSTER-IP'],
+  Endpoints: ['ENDPOINTS'],
+  EndpointSlice: ['ENDPOINTS', 'READY'],
+  ConfigMap: ['DATA'],
+  Secret: ['DATA'],
+  PersistentVolume: ['STATUS'],
+  PersistentVolumeClaim: ['STATUS'],
+  Event: ['REASON', 'TYPE', 'COUNT'],
+}
+
+/** A manifest can supply any other word, as a status's reason. */
+const STATES = new Set(
+  [
+    'Pending Running Succeeded Failed Unknown Terminating Completed Error Init PodInitializing ContainerCreating',
+    'CrashLoopBackOff ErrImagePull ImagePullBackOff ErrImageNeverPull InvalidImageName CreateContainerConfigError',
+    'RunContainerError StartError PostStartHookError OOMKilled Evicted SchedulingGated UnexpectedAdmissionError',
+    'OutOfcpu OutOfmemory OutOfpods NodeAffinity NodePorts PodOSNotSupported PodOSSelectorNodeLabelDoesNotMatch',
+    'Ready NotReady SchedulingDisabled Complete Suspended FailureTarget SuccessCriteriaMet',
+    'Active Available Bound Released Lost ClusterIP NodePort LoadBalancer ExternalName',
+  ].flatMap(line => line.split(' ')),
+)
+
+const PUBLIC_PATHS = [
+  /^(?:spec\.template\.)?metadata\.(?:labels\.|finalizers\b)/,
+  /^metadata\.deletionTimestamp$/,
+  /^spec\.(?:replicas|nodeName|unschedulable|suspend|paused|taints)$/,
+  /^spec\.(?:template\.spec\.)?(?:initC|c)ontainers\[\d+\]\.image$/,
+  /^status\.(?:phase|\w*[Rr]eplicas|active|succeeded|failed|conditions\[\w+\])$/,
+]
+
+/** An annotation can hold a copy of the data. */
+const RE_PUBLIC_SECRET_PATH = /^metadata\.labels\./
+const RE_STATE_SEPARATOR = /:\d+\/\d+$|[,:]/
+const RE_WORD_SEPARATOR = /[\s"'=:,{}]+/
+const RE_IP = /\d+\.\d+\.\d+\.\d+/g
+/** The networks of the simulated pods and Services. */
+const RE_SIMULATED_IP = /^10\.(?:244|96)\.\d+\.\d+$/
+
+const isState = (text: string) => text.split(RE_STATE_SEPARATOR).every(word => !word || STATES.has(word))
+
+/** The Events that a component has reported, and that no command has written. */
+function listReportedEvents(revisions: readonly Revision[]): Set<string> {
+  const events = revisions.filter(({ object }) => object.kind === 'Event')
+  const reported = new Set(events.filter(({ type }) => type === 'ADDED').map(({ object }) => object.metadata.uid))
+
+  for (const { request, object } of events) if (request.client === 'kubectl') reported.delete(object.metadata.uid)
+  return reported
+}
+
+export function createPublicValues(input: WatchInput, recording: readonly RecordedWrite[]): PublicValues {
+  const files = Object.values(input.files)
+  const hasFiles = files.length > 0
+
+  const steps = hasFiles ? recording.flatMap(write => chooseSteps({ input, write })) : []
+  const shown = steps.flatMap(({ columns }) => columns.flat())
+  const shownNumbers = new Set(shown.map(({ number }) => number))
+  const shownIds = new Set(shown.map(({ object }) => getObjectId(object)))
+
+  const commands = recording.map(({ command }) => command.split(RE_WORD_SEPARATOR))
+  const suppliedIPs = new Set([...files, ...input.setup, ...input.writes].flatMap(text => text.match(RE_IP) ?? []))
+  const reportedEvents = listReportedEvents(recording.flatMap(({ revisions }) => revisions))
+
+  function isCell({ kind, metadata }: Unstructured, header: string, text: string): boolean {
+    if (!hasFiles || text === NONE) return true
+    if (kind === 'Event') return reportedEvents.has(metadata.uid)
+    if (header.endsWith('IP')) return text === 'None' || (RE_SIMULATED_IP.test(text) && !suppliedIPs.has(text))
+
+    return !['STATUS', 'TYPE'].includes(header) || isState(text)
+  }
+
+  function isField({ kind }: Unstructured, path: string, text: string): boolean {
+    if (kind === 'Secret') return RE_PUBLIC_SECRET_PATH.test(path)
+    if (!hasFiles || PUBLIC_PATHS.some(pattern => pattern.test(path))) return true
+
+    return commands.some(words => words.includes(path.split('.').at(-1)!) && words.includes(text))
+  }
+
+  return {
+    hasFiles,
+    isName: object => !hasFiles || shownIds.has(getObjectId(object)),
+    isRevision: ({ number }) => !hasFiles || shownNumbers.has(number),
+    isCell,
+    isField,
+  }
+}

@@ -1,0 +1,103 @@
+/** The parts of a caption. A script doesn't know the language, so it estimates their length in the longest. */
+import type { Unstructured } from '#cluster/apiserver'
+import type { Phrase, Text } from '#scenes/frames'
+import type { Revision } from './list-revisions.ts'
+import type { ObjectPrinter } from './print-objects.ts'
+import { resourceTypes } from '#cluster/apiserver'
+import { describeWriter } from './describe-revisions.ts'
+import { formatKind } from './name-objects.ts'
+import { createPhrase, fitsInCaption } from './phrases.ts'
+
+interface NameOptions {
+  /** It starts a sentence. */
+  isFirst?: boolean
+  /** The sentence already says that they are pods. */
+  isBare?: boolean
+  maxLength?: number
+  getName?: ObjectPrinter['getName']
+}
+
+/** In characters: a caption's two lines, and a list of names. */
+const MAX_LENGTH = { caption: 132, names: 36 }
+const MAX_NAMES = 3
+const DEFAULT_LENGTH = 22
+const WRITER_PREFIX = 'scene.writer.'
+
+/** The length of each message's own words, by the end of its key. */
+const LENGTHS: readonly [key: RegExp, length: number][] = [
+  [/(?:^|\.)(?:sentences|and|writer|acted)$/, 3],
+  [/\.(?:objects|watchers|controller|deleted-objects|recreated)$|^same-object$|writes\.(?:created|bound)$/, 11],
+  [/^reasons\.|writes\.(?:terminating|held|finalized|deleted|mixed|changed|status|column|restarted)$/, 46],
+  [/\.(?:counted|counts|resized|restarts|rollout|same-name|completions|untouched|readiness|pods|kept)$/, 40],
+  [/\.(?:converted|unwatched|other-namespace|replica-failure|unready|started|endpoints)$/, 36],
+]
+/** The parameters that a message quotes. The others choose its wording. */
+const RE_QUOTED_PARAM =
+  /^(?:first|last|writer|name|subject|objects?|pods|replaced|action|detail|kind|status|reasons?|resources|before|after)$/
+
+export function estimateLength(text: Text): number {
+  if (typeof text === 'string') return text.length
+  if (text.key.startsWith(WRITER_PREFIX)) return text.key.replace(WRITER_PREFIX, '').replace('-', ' de ').length
+
+  const ownLength = LENGTHS.find(([pattern]) => pattern.test(text.key))?.[1] ?? DEFAULT_LENGTH
+  return Object.entries(text.params ?? {})
+    .filter(([name, value]) => RE_QUOTED_PARAM.test(name) && typeof value !== 'number')
+    .reduce((sum, [, value]) => sum + estimateLength(value as Text), ownLength)
+}
+
+export function fitsCaption(sentences: readonly Phrase[]): boolean {
+  return sentences.reduce((sum, sentence) => sum + estimateLength(sentence), 0) <= MAX_LENGTH.caption
+}
+
+/** Keeps the first sentence, and each of the others for which there is still room. */
+export function selectFitting(sentences: readonly Phrase[]): Phrase[] {
+  const kept = sentences.slice(0, 1)
+  for (const sentence of sentences.slice(1)) if (fitsCaption([...kept, sentence])) kept.push(sentence)
+
+  return kept
+}
+
+export function joinSentences(phrases: readonly Phrase[]): Phrase {
+  return phrases.reduce((first, last) => ({ key: 'sentences', params: { first, last } }))
+}
+
+export function joinNames(names: readonly string[]): Text {
+  if (names.length === 1) return names[0]!
+  return { key: 'and', params: { first: names.slice(0, -1).join(', '), last: names.at(-1)! } }
+}
+
+/** Long names of watchers are counted instead. */
+export function nameWatchers(names: readonly string[]): { subject: Text; count: number } {
+  const count = names.length
+  const isLong = names.join(' and ').length > MAX_LENGTH.names
+  return { subject: isLong ? createPhrase('watchers', { count }) : joinNames(names), count }
+}
+
+export function nameWriter({ request }: Revision, writers = 1): Phrase {
+  return createPhrase('writer', { ...describeWriter(request), writers })
+}
+
+/** `pod A`, `pods A and B`, or `5 pods` if the names are too long or private. */
+export function nameObjects(
+  printer: ObjectPrinter,
+  objects: readonly Unstructured[],
+  { isFirst, isBare, maxLength = MAX_LENGTH.names, getName = printer.getShortName }: NameOptions = {},
+): Text {
+  const count = objects.length
+  const first = objects[0]!
+  const isOneKind = objects.every(({ kind }) => kind === first.kind)
+  const resource = isOneKind ? resourceTypes.find(({ kind }) => kind === first.kind)?.resource : undefined
+  const names = objects.flatMap(object => getName(object) ?? []).sort()
+  const capitalize = (text: string) =>
+    isFirst && !text.startsWith('node-') ? text[0]!.toUpperCase() + text.slice(1) : text
+
+  if (count === 1 && names[0] && !isBare && fitsInCaption(printer.getSubject(first)))
+    return capitalize(printer.getSubject(first))
+
+  const isListed = new Set(names).size === count && count <= MAX_NAMES && names.join(', ').length <= maxLength
+  if (isListed && isBare) return joinNames(names)
+  if (!resource) return createPhrase('outcomes.objects', { count, isPod: 'false' })
+  if (!isListed) return `${count} ${count === 1 ? formatKind(first) : resource}`
+
+  return joinNames(names.with(0, `${capitalize(resource)} ${names[0]}`))
+}

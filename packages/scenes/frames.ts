@@ -20,14 +20,6 @@ export type {
   WatchChart,
 } from './src/frames/chart-types.ts'
 export type {
-  CommandWatchChart,
-  CommandWatcher,
-  EventCount,
-  EventGroup,
-  Sender,
-  StepEvents,
-} from './src/frames/command-watch-types.ts'
-export type {
   EtcdChange,
   EtcdLogView,
   FanoutView,
@@ -52,14 +44,5 @@ export { isWriter, writers } from './src/frames/program-by-writer.ts'
 export type { LabLid, LabNode, LabPod, SchedulingLabChart } from './src/frames/scheduling-lab-types.ts'
 export { shortenNames } from './src/frames/shorten-names.ts'
 export type { Phrase, Text } from './src/frames/text-types.ts'
-export type {
-  TimelineCache,
-  TimelineCacheItem,
-  TimelineCell,
-  TimelineColumn,
-  TimelineEvent,
-  TimelineLane,
-  TimelineRequest,
-  WatchTimelineChart,
-} from './src/frames/timeline-types.ts'
+export type { WatchCard, WatchCell, WatchPanel, WatchPanelsChart, WatchRow } from './src/frames/watch-panels-types.ts'
 export type { ChartCard, ChartNode, ChartPod, PodAppearance, WorkloadChart } from './src/frames/workload-chart-types.ts'

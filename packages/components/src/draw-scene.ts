@@ -6,17 +6,16 @@ import { BASE_RENDERERS, drawFrames, drawPortraitFrames } from '#scenes/draw'
 import { drawScheduling } from './scheduler/picture/index.ts'
 import { drawWatchStreams } from './watch/picture/streams.ts'
 import { restoreRewordedSteps } from './watch/script/released-steps.ts'
-import { describeTimeline, drawTimeline, selectTimelinePages } from './watch/timeline/index.ts'
+import { describeWatchPanels, drawWatchPanels, selectWatchPages } from './watch/panels/index.ts'
 
 export const CHART_RENDERERS: ChartRenderers = {
   ...BASE_RENDERERS,
   'scheduling': { draw: (canvas, chart, { frames }) => drawScheduling(canvas, chart, frames) },
   'watch': { draw: (canvas, _, { frames }) => drawWatchStreams(canvas, frames) },
-  'command-watch': { draw: (canvas, _, { frames }) => drawWatchStreams(canvas, frames) },
-  'watch-timeline': {
-    draw: (canvas, chart, { frames, translate }) => drawTimeline(canvas, { chart, translate }, frames),
-    describe: (chart, { frames, translate }) => describeTimeline({ chart, translate }, frames),
-    selectPrinted: ({ frames, translate }) => selectTimelinePages(frames, translate),
+  'watch-panels': {
+    draw: (canvas, chart, { frames }) => drawWatchPanels(canvas, chart, frames),
+    describe: (chart, { translate }) => describeWatchPanels(chart, translate),
+    selectPrinted: ({ frames }) => selectWatchPages(frames),
   },
 }
 

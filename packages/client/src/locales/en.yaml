@@ -235,16 +235,15 @@ scene:
     advantage: '{plugin, select, NodeResourcesFit {a larger free share} NodeResourcesBalancedAllocation {better CPU–memory balance} PodTopologySpread {better spreading} TaintToleration {fewer taints to avoid} NodeAffinity {better node affinity} InterPodAffinity {better pod affinity} other {more {plugin} points}} than {rival}'
     revisions: revisions
     watch-cache: watch cache
+    watch: watch {subject}
+    revision-heading: revision
+    by: by {name}
+    api-server: API server
     one: one
     for-pods: for pods
     only-pods-of: only {node}’s pods
     write: write
-    no-match: no match
-    other-namespace: other namespace
-    offline: offline
     watches: watches
-    one-watch: one watch
-    each: each
     no-revision: no revision
     number: '{value, number}'
     kubelets: '{count, number} kubelets'
@@ -453,36 +452,43 @@ scene:
       unchanged: No {kind} changed.
       untouched: 'The {verb, select, patch {patch} label {label} annotate {annotation} cordon {cordon} taint {taint} other {previous command}} changed no {kind}.'
     unwatched: These watches are only for {resources}.
-    skipped: '“…” marks skipped revisions: earlier steps, other resources, and further MODIFIED events.'
+    skipped: 'Not shown: other resources, and routine revisions in etcd.'
     resumed: '{subject} {count, plural, one {resumes} other {resume}} from {versions, plural, one {resourceVersion {resourceVersion}} other {their last resourceVersion}}. {hasEvents, select, true {The watch cache replays the missed events, in order.} other {No missed event matches.}}'
     simplified: 'Not shown: minor fields, and controllers’ writes to other resources. +N counts further MODIFIED events.'
     # For copies of a released watch script.
     repeats: 'That happens {count, plural, one {once more} =2 {twice more} other {# more times}}.'
     counted: '{subject} {count, plural, one {gets} other {get}} {counts}{hasOthers, select, true {, for {object}} other {}}.'
   timeline:
-    revision: rev {numbers}
-    no-revision: no revision
+    listed: listed
+    empty-list: nothing
+    unnamed: '{kind, select, pod {{count, plural, one {# pod} other {# pods}}} other {{count, plural, one {# object} other {# objects}}}}'
+    gone: '{isListed, select, true {{list}} other {{count, plural, one {One object} other {# objects}}}} {count, plural, one {is} other {are}} gone'
+    unmatched: no longer matches
+    folded: … {count, number} more
+    no-events: no events
+    silence: 'no event after {isListed, select, true {“{first}”{count, plural, one {} other { or “{last}”}}} other {{count, number} commands}}'
+    offline: offline
+    stopped: stopped
+    missed: '{count, plural, =0 {has missed nothing} one {misses revision {list}} other {misses {isListed, select, true {revisions {list}} other {{count, number} revisions}}}}'
+    opened: opened
+    resumed: resumed
+    after: after revision {revision}
+    from: from revision {revision}
+    too-old: revision {revision} is too old
+    restarted: the API server restarted, and has no older events
     canceled: canceled
-    more: and {count, number} more
-    before: before
-    now: now
-    list: '{count, plural, =0 {empty list} other {full list}}'
-    controller: controller
+    is-compacted: revision {revision} is compacted
     compacted: compacted
-    cache: its cache
-    cache-of: 'Cache of {name}: {content}.'
-    empty: empty
-    stale: stale
-    at-revision: at rev {number}
+    count-header: COUNTS
+    counts: counts
+    counted: '{count} pods'
     replicas: '{current} of {desired}'
-    not-counted: not counted
-    pod-state: '{appearance, select, starting {Pending} ready {Running} terminating {Terminating} completed {Completed} failed {failing} other {not Ready}}'
   etcdctl:
     key: key
     prefix: prefix
     same-key: the key
     all-keys: all keys
-    watch-from: '{subject} from rev {revision}'
+    watched: '{scope} {name}'
     and: '{first} and {last}'
     sentences: '{first} {last}'
     put: Revision {revision} sets {name}.
@@ -502,6 +508,7 @@ scene:
       leased: '{change} (lease)'
       found: found
       lease-ended: lease {type, select, expire {expired} other {revoked}}
+      keys: '{count, number} keys'
       del: nothing to delete
       get: not found
       txn: '{succeeded, select, true {no change} other {compare failed}}'

@@ -233,16 +233,15 @@ scene:
     advantage: '{plugin, select, NodeResourcesFit {part libre plus grande} NodeResourcesBalancedAllocation {meilleur équilibre CPU–mémoire} PodTopologySpread {meilleure répartition} TaintToleration {moins de taints gênants} NodeAffinity {meilleure affinité de nœud} InterPodAffinity {meilleure affinité entre pods} other {meilleur score {plugin}}} que sur {rival}'
     revisions: révisions
     watch-cache: watch cache
+    watch: watch {subject}
+    revision-heading: révision
+    by: par {name}
+    api-server: serveur d’API
     one: un seul
     for-pods: des pods
     only-pods-of: que les pods de {node}
     write: écriture
-    no-match: hors sélecteur
-    other-namespace: autre namespace
-    offline: hors ligne
     watches: watches
-    one-watch: un watch
-    each: chacun
     no-revision: aucune révision
     number: '{value, number}'
     kubelets: '{count, number} kubelets'
@@ -449,36 +448,43 @@ scene:
       unchanged: 'Aucun {kind, select, pod {pod} Node {nœud} other {objet {kind}}} n’a changé.'
       untouched: '{verb, select, patch {Le patch} label {Le label} annotate {L’annotation} cordon {Le cordon} taint {Le taint} other {La commande précédente}} n’a changé aucun {kind, select, pod {pod} Node {nœud} other {objet {kind}}}.'
     unwatched: Ces watches ne portent que sur les {resources}.
-    skipped: '« … » signale des révisions omises : étapes passées, autres ressources et autres MODIFIED.'
+    skipped: 'Non affichées : les autres ressources et les révisions de routine dans etcd.'
     resumed: '{subject} {count, plural, one {reprend} other {reprennent}} à {versions, plural, one {la resourceVersion {resourceVersion}} other {leur dernière resourceVersion}}. {hasEvents, select, true {Le watch cache rejoue les événements manqués, dans l’ordre.} other {Aucun événement manqué ne correspond.}}'
     simplified: 'Omis : les champs mineurs, et les écritures des contrôleurs ailleurs. +N compte les autres MODIFIED.'
     # For copies of a released watch script.
     repeats: 'Cela se répète {count, plural, one {une} =2 {deux} other {#}} fois.'
     counted: '{subject} {count, plural, one {reçoit} other {reçoivent}} {counts}{hasOthers, select, true {, pour {object}} other {}}.'
   timeline:
-    revision: rév. {numbers}
-    no-revision: sans rév.
+    listed: listé
+    empty-list: rien
+    unnamed: '{kind, select, pod {{count, plural, one {# pod} other {# pods}}} other {{count, plural, one {# objet} other {# objets}}}}'
+    gone: '{isListed, select, true {{list}} other {{count, plural, one {Un objet} other {# objets}}}} {count, plural, one {a} other {ont}} disparu'
+    unmatched: ne correspond plus
+    folded: … {count, number} de plus
+    no-events: aucun événement
+    silence: 'aucun événement après {isListed, select, true {« {first} »{count, plural, one {} other { ni « {last} »}}} other {{count, number} commandes}}'
+    offline: hors ligne
+    stopped: arrêté
+    missed: '{count, plural, =0 {n’a rien manqué} one {manque la révision {list}} other {manque {isListed, select, true {les révisions {list}} other {{count, number} révisions}}}}'
+    opened: ouvert
+    resumed: reprend
+    after: après la révision {revision}
+    from: à partir de la révision {revision}
+    too-old: la révision {revision} est trop ancienne
+    restarted: le serveur d’API a redémarré, sans son historique
     canceled: annulé
-    more: 'et {count, plural, one {# autre} other {# autres}}'
-    before: avant
-    now: à présent
-    list: '{count, plural, =0 {liste vide} other {liste}}'
-    controller: contrôleur
+    is-compacted: la révision {revision} est compactée
     compacted: compactée
-    cache: son cache
-    cache-of: 'Cache de {name} : {content}.'
-    empty: vide
-    stale: périmé
-    at-revision: rév. {number}
+    count-header: COMPTE
+    counts: compte
+    counted: '{count} pods'
     replicas: '{current} sur {desired}'
-    not-counted: non compté
-    pod-state: '{appearance, select, starting {Pending} ready {Running} terminating {Terminating} completed {Completed} failed {en échec} other {non Ready}}'
   etcdctl:
     key: clé
     prefix: préfixe
     same-key: la clé
     all-keys: toutes les clés
-    watch-from: '{subject} depuis la rév. {revision}'
+    watched: '{scope} {name}'
     and: '{first} et {last}'
     sentences: '{first} {last}'
     put: La révision {revision} écrit {name}.
@@ -498,6 +504,7 @@ scene:
       leased: '{change} (bail)'
       found: trouvée
       lease-ended: bail {type, select, expire {expiré} other {révoqué}}
+      keys: '{count, number} clés'
       del: rien à supprimer
       get: introuvable
       txn: '{succeeded, select, true {sans effet} other {condition fausse}}'

@@ -1,50 +1,105 @@
 /** Converts the charts that copies of 0.8.0's and 0.9.0's `show-writes.ts` show. */
-import type { CommandWatchChart, CommandWatcher, EventGroup, Sender } from '../frames/command-watch-types.ts'
 import type { SceneFrame } from '../frames/frame.ts'
+import type { Writer } from '../frames/program-by-writer.ts'
+import type { Text } from '../frames/text-types.ts'
+import type { WatchCard, WatchPanel, WatchPanelsChart, WatchRow } from '../frames/watch-panels-types.ts'
 
-interface ReleasedEvent {
+/** 0.8.0's. */
+interface SingleEvent {
   type: string
-  label: string
+  label: Text
   revision: number
 }
 
+/** 0.9.0's. */
+interface EventGroup {
+  counts: readonly { type: string; count: number }[]
+  firstRevision: number
+  lastRevision: number
+  label: Text
+}
+
+interface ReleasedWatcher {
+  name: string
+  program?: Writer
+  selectors: readonly Text[]
+  event?: SingleEvent
+  eventCount?: number
+  events?: EventGroup
+  missReason?: string
+  resumesFrom?: number
+}
+
 interface ReleasedChart {
-  revisions: readonly (ReleasedEvent & { isNew: boolean })[]
-  watchers: readonly (CommandWatcher & { event?: ReleasedEvent; eventCount?: number })[]
+  type: 'command-watch'
+  command: string
+  revisions?: readonly (SingleEvent & { isNew: boolean })[]
+  history?: readonly (EventGroup & { isNew: boolean })[]
+  watchers: readonly ReleasedWatcher[]
+  noRevision?: { isFailure: boolean; text: Text }
 }
 
-function toEventGroup({ type, label, revision }: ReleasedEvent): EventGroup {
-  return { counts: [{ type, count: 1 }], firstRevision: revision, lastRevision: revision, label, shortLabel: label }
+const MAX_CARDS = 4
+/** The lines that all panels share. */
+const ROW_LINES = 8
+
+const createPhrase = (key: string, params?: Record<string, Text | number>) => ({ key: `scene.timeline.${key}`, params })
+const formatCount = ({ type, count }: EventGroup['counts'][number]) => (count > 1 ? `${type} ×${count}` : type)
+
+function toEventGroup({ type, label, revision }: SingleEvent, count = 1): EventGroup {
+  return { counts: [{ type, count }], firstRevision: revision, lastRevision: revision, label }
 }
 
-function convertWatcher(watcher: ReleasedChart['watchers'][number], { revisions }: ReleasedChart): CommandWatcher {
-  const { name, selectors, event, eventCount } = watcher
-  if (!event) return eventCount === 0 ? { name, selectors, missReason: 'no-match' } : { name, selectors }
+function listCards({ revisions = [], history = [], noRevision }: ReleasedChart): WatchCard[] {
+  const groups = [...revisions.map(event => ({ ...toEventGroup(event), isNew: event.isNew })), ...history]
+  const cards = groups.map(({ counts, firstRevision, lastRevision, label, isNew }): WatchCard => {
+    const numbers = [...new Set([firstRevision, lastRevision])]
+    const details = [counts.map(formatCount).join(', ')]
+    return { id: String(lastRevision), kind: 'revision', revisions: numbers, subject: label, details, isHighlighted: isNew }
+  })
 
-  const label = eventCount! > 1 ? `${event.label} +${eventCount! - 1}` : event.label
-  const isConverted = revisions.some(({ revision, type }) => revision === event.revision && type !== event.type)
-  return { name, selectors, events: { ...toEventGroup({ ...event, label }), isConverted } }
+  if (noRevision) {
+    const kind = noRevision.isFailure ? 'failure' : 'command'
+    cards.push({ id: 'none', kind, revisions: [], subject: 'kubectl', details: [noRevision.text], isNew: true })
+  }
+
+  return cards.slice(-MAX_CARDS)
 }
 
-/** In 0.9.0, a sender without a program is a watcher that resumes. */
-function convertSenders(chart: CommandWatchChart): CommandWatchChart {
-  const senders = chart.request.senders.map((sender): Sender =>
-    sender.program ? sender : { ...sender, program: 'kubectl', watcher: sender.name as string },
-  )
-  return { ...chart, request: { ...chart.request, senders } }
+/** These charts have only the events of their own step. */
+function listRows({ event, eventCount, events, missReason, resumesFrom }: ReleasedWatcher): WatchRow[] {
+  const group = events ?? (event && toEventGroup(event))
+  const notice = { id: 'notice', kind: 'notice', label: '', text: '', cells: [] } as const
+  const rows = (group?.counts ?? []).map((count): WatchRow => {
+    const { label: text, lastRevision: revision } = group!
+    const id = `${revision}-${count.type}`
+    return { id, kind: 'event', label: formatCount(count), text, cells: [], revision, isNew: true, isHighlighted: true }
+  })
+
+  if (eventCount! > 1) return [{ ...notice, kind: 'fold', label: createPhrase('folded', { count: eventCount! - 1 }) }, ...rows]
+  if (rows.length > 0) return rows
+  if (missReason === 'offline') return [{ ...notice, label: createPhrase('offline') }]
+  if (resumesFrom === undefined) return missReason || eventCount === 0 ? [{ ...notice, text: createPhrase('no-events') }] : []
+
+  return [{ ...notice, label: createPhrase('resumed'), text: createPhrase('after', { revision: String(resumesFrom) }) }]
+}
+
+function convertWatcher(watcher: ReleasedWatcher, rowLines: number): WatchPanel {
+  const { name, program, selectors, missReason } = watcher
+  const [selector = '', ...others] = selectors
+  const subject = others.reduce((first, last) => ({ key: 'scene.watch.list', params: { first, last } }), selector)
+  const size = { headers: [], titleLines: 1, rowLines }
+
+  const rows = listRows(watcher).slice(-rowLines)
+  return { name, program, watches: subject, ...size, rows, isOffline: missReason === 'offline' }
 }
 
 export function convertCommandWatch(frame: SceneFrame): SceneFrame {
-  if (frame.chart?.type !== 'command-watch') return frame
-  if (!('revisions' in frame.chart)) return { ...frame, chart: convertSenders(frame.chart) }
+  const released = frame.chart as ReleasedChart | SceneFrame['chart']
+  if (released?.type !== 'command-watch') return frame
 
-  const released = frame.chart as ReleasedChart
-  const chart: CommandWatchChart = {
-    type: 'command-watch',
-    command: frame.chart.command,
-    request: { senders: [{ name: 'kubectl', program: 'kubectl', count: 1 }], text: '' },
-    history: released.revisions.map(event => ({ ...toEventGroup(event), isNew: event.isNew })),
-    watchers: released.watchers.map(watcher => convertWatcher(watcher, released)),
-  }
+  const { command, watchers } = released
+  const panels = watchers.map(watcher => convertWatcher(watcher, Math.floor(ROW_LINES / watchers.length)))
+  const chart: WatchPanelsChart = { type: 'watch-panels', apiServer: 'running', command, cards: listCards(released), panels }
   return { ...frame, chart }
 }

@@ -1,17 +1,15 @@
 /** Charts: drawings made for one mechanism, with their own choreography. They replace the cluster view in a frame. */
 import type { PanelChart } from '../compat/index.ts'
-import type { CommandWatchChart } from './command-watch-types.ts'
 import type { Message } from './message-types.ts'
 import type { Writer } from './program-by-writer.ts'
 import type { SchedulingLabChart } from './scheduling-lab-types.ts'
 import type { Phrase, Text } from './text-types.ts'
-import type { WatchTimelineChart } from './timeline-types.ts'
+import type { WatchPanelsChart } from './watch-panels-types.ts'
 import type { WorkloadChart } from './workload-chart-types.ts'
 
 export type Chart =
   | WatchChart
-  | CommandWatchChart
-  | WatchTimelineChart
+  | WatchPanelsChart
   | SchedulingChart
   | SchedulingLabChart
   | NodeFailureChart

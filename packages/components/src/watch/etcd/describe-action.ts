@@ -1,31 +1,31 @@
-import type { Phrase, Text, TimelineColumn } from '#scenes/frames'
+import type { Phrase, Text } from '#scenes/frames'
 import type { EtcdRecording, EtcdStep, KeyState } from './recording-types.ts'
 import { fitsInCaption } from '../script/phrases.ts'
 import { createPhrase } from './phrases.ts'
+
+export interface KeyChange {
+  subject: Text
+  change: Text
+}
 
 interface ActionDescription {
   /** The first sentence of the caption. */
   sentence?: Phrase
   /** The card, if no key changes. */
-  card?: TimelineColumn['changes']
+  card?: KeyChange[]
 }
 
 /** As in `get "" --prefix`, whose card would have no title. */
 const EMPTY_KEY = '""'
 
-function formatValue(value: string): string {
-  return `= ${value.replace(/\s+/g, ' ').trim() || JSON.stringify(value)}`
+export function formatValue(value: string): string {
+  return value.replace(/\s+/g, ' ').trim() || JSON.stringify(value)
 }
 
-/** `a = 1`, or only the key if it is deleted. */
-export function formatKey({ key, value }: KeyState): string {
-  return value === undefined ? key : `${key} ${formatValue(value)}`
-}
-
-export function describeKey({ key, value, lease }: KeyState): TimelineColumn['changes'][number] {
+export function describeKey({ key, value, lease }: KeyState): KeyChange {
   if (value === undefined) return { subject: key, change: createPhrase('cards.deleted') }
 
-  const change = formatValue(value)
+  const change = `= ${formatValue(value)}`
   return { subject: key, change: lease ? createPhrase('cards.leased', { change }) : change }
 }
 

@@ -1,107 +1,51 @@
-import type {
-  Phrase,
-  TimelineCell,
-  TimelineColumn,
-  TimelineLane,
-  TimelineRequest,
-  WatchTimelineChart,
-} from '#scenes/frames'
+import type { Phrase } from '#scenes/frames'
 import type { Show } from '#scenes/input'
+import type { StoryCard, WatchStory } from '../script/watch-story.ts'
+import type { KeyChange } from './describe-action.ts'
 import type { EtcdInput, EtcdWatcher } from './etcd-input.ts'
-import type { EtcdDelivery, EtcdRecording, EtcdStep } from './recording-types.ts'
-import { MAX_CACHED_LANES } from '../create-cache.ts'
-import { describeAction, describeKey, formatKey } from './describe-action.ts'
-import { describeKeyCache } from './describe-key-cache.ts'
+import type { EtcdRecording, EtcdStep } from './recording-types.ts'
+import { createCharts } from '../script/create-charts.ts'
+import { PRIORITY } from '../script/fold-items.ts'
+import { createPanelPhrase } from '../script/watch-story.ts'
+import { describeAction, describeKey } from './describe-action.ts'
 import { explainDeliveries } from './explain-deliveries.ts'
+import { listKeyPanels } from './list-key-rows.ts'
 import { createPhrase } from './phrases.ts'
 
 /** In characters. A longer name leaves no space for a caption's last sentence. */
 const SHORT_NAME_LENGTH = 32
 const RE_SHELL_WORD = /^[\p{L}\d_./:-]+$/u
+const MAX_CARD_KEYS = 3
 
-/** Groups one item per watcher by the watchers' names. */
-function groupByLane<Item>(items: readonly Item[], watchers: readonly EtcdWatcher[]): Item[][] {
-  const names = new Set(watchers.map(({ name }) => name))
-  return Array.from(names, name => items.filter((_, index) => watchers[index]!.name === name))
-}
-
-function createLane(watchers: readonly EtcdWatcher[]): TimelineLane {
-  const watches = watchers.map(({ key, isPrefix }) =>
-    key ? { subject: createPhrase(isPrefix ? 'prefix' : 'key'), selector: key } : { subject: createPhrase('all-keys') },
-  )
-  return { name: watchers[0]!.name, watches }
-}
-
-function createCell(deliveries: readonly EtcdDelivery[], hasRevision: boolean): TimelineCell {
-  const events = deliveries
-    .flatMap((delivery, watch) =>
-      delivery.events.map(({ type, revision, change }) => ({ type, revision, watch, detail: formatKey(change) })),
-    )
-    .sort((a, b) => a.revision - b.revision)
-  const error = deliveries.find(delivery => delivery.error)?.error
-  if (events.length > 0 || error) return { events, error }
-
-  const matching = deliveries.filter(({ isMatch }) => isMatch)
-  const relevant = matching.length > 0 ? matching : deliveries
-  if (relevant.every(({ state }) => state === 'canceled')) return { events, missReason: 'canceled' }
-  if (relevant.every(({ state }) => state !== 'open')) return { events, missReason: 'offline' }
-  return { events, missReason: hasRevision && matching.length === 0 ? 'no-match' : undefined }
-}
-
-function listRequests({ action, deliveries }: EtcdStep, watchers: readonly EtcdWatcher[]): TimelineRequest[] {
-  if (action.type === 'sleep' || action.type === 'expire') return []
-  if (action.type !== 'watch')
-    return [{ from: { name: 'etcdctl' }, verb: action.type === 'failure' ? action.verb : action.type }]
-
-  const starts = watchers.map(({ name }, index) => ({ name, revision: deliveries[index]!.request?.startRevision }))
-  const isShared = new Set(starts.flatMap(({ revision }) => revision ?? [])).size === 1
-
-  return groupByLane(starts, watchers).flatMap((lane, from) => {
-    const revisions = lane.flatMap(({ revision }) => revision ?? [])
-    if (revisions.length === 0) return []
-
-    const subject = isShared ? 'watch' : lane[0]!.name
-    return { from, verb: createPhrase('watch-from', { subject, revision: Math.min(...revisions) }) }
-  })
-}
-
-function createCells(step: EtcdStep, { watchers }: EtcdInput, { steps }: EtcdRecording): TimelineCell[] {
-  const past = steps.slice(0, steps.indexOf(step) + 1)
-  const lanes = groupByLane(
-    watchers.map((_, watcher) => past.map(({ deliveries }) => deliveries[watcher]!)),
-    watchers,
-  )
-
-  return lanes.map(histories => ({
-    ...createCell(
-      histories.map(history => history.at(-1)!),
-      step.changes.length > 0,
-    ),
-    cache: lanes.length > MAX_CACHED_LANES ? undefined : describeKeyCache(histories),
-  }))
-}
-
-function findCompaction({ revision }: EtcdStep, steps: readonly EtcdStep[]): number | undefined {
-  const index = steps.findIndex(({ action }) => action.type === 'compact' && action.revision > revision)
-  return index < 0 ? undefined : index
-}
-
-function createColumn(step: EtcdStep, input: EtcdInput, recording: EtcdRecording): TimelineColumn {
+function listChanges(step: EtcdStep, { leaseNames }: EtcdRecording): KeyChange[] {
   const { type } = step.action
-  const { steps, leaseNames } = recording
-  const hasRevision = step.changes.length > 0
-  const traffic = { requests: listRequests(step, input.watchers), cells: createCells(step, input, recording) }
+  if (step.changes.length === 0) return describeAction(step, leaseNames).card ?? []
+  if (type !== 'expire' && type !== 'revoke') return step.changes.map(describeKey)
 
-  if (!hasRevision) {
-    const kind = type === 'watch' ? 'resume' : type === 'failure' ? 'failure' : 'command'
-    return { kind, revisions: [], changes: describeAction(step, leaseNames).card ?? [], ...traffic }
-  }
+  return step.changes.map(({ key }) => ({ subject: key, change: createPhrase('cards.lease-ended', { type }) }))
+}
 
-  const endsLease = type === 'expire' || type === 'revoke'
-  const changes = step.changes.map(change =>
-    endsLease ? { subject: change.key, change: createPhrase('cards.lease-ended', { type }) } : describeKey(change),
-  )
-  return { kind: 'revision', revisions: [step.revision], changes, compactedBy: findCompaction(step, steps), ...traffic }
+/** Several keys have a line each. */
+function describeChanges(changes: readonly KeyChange[]): Pick<StoryCard, 'subject' | 'details'> {
+  const { length: count } = changes
+  if (count === 1) return { subject: changes[0]!.subject, details: [changes[0]!.change] }
+
+  const shown = changes.slice(0, count > MAX_CARD_KEYS ? MAX_CARD_KEYS - 1 : count)
+  const details = shown.map(({ subject, change }) => createPhrase('sentences', { first: subject, last: change }))
+  if (shown.length < count) details.push(createPanelPhrase('folded', { count: count - shown.length }))
+
+  return { subject: createPhrase('cards.keys', { count }), details }
+}
+
+function createCard(step: EtcdStep, index: number, recording: EtcdRecording): StoryCard[] {
+  const changes = listChanges(step, recording)
+  if (changes.length === 0) return []
+
+  const card = { step: index, priority: PRIORITY.essential, ...describeChanges(changes) }
+  if (step.changes.length === 0) return [{ ...card, kind: step.action.type === 'failure' ? 'failure' : 'command', revisions: [] }]
+
+  const compaction = recording.steps.findIndex(({ action }) => action.type === 'compact' && action.revision > step.revision)
+  return [{ ...card, kind: 'revision', revisions: [step.revision], compactedAt: compaction < 0 ? undefined : compaction }]
 }
 
 /** The commands that would open the step's watches. */
@@ -127,18 +71,27 @@ function createCaption(step: EtcdStep, { watchers }: EtcdInput, { leaseNames }: 
   return sentences.slice(0, count).reduce((first, last) => createPhrase('sentences', { first, last }))
 }
 
-/** Shows one step for each column. */
+/** It has one step for each action. */
+export function createEtcdStory(input: EtcdInput, recording: EtcdRecording): WatchStory {
+  const { steps } = recording
+
+  return {
+    steps: steps.map(step => ({
+      command: step.command || formatWatchCommands(step, input.watchers),
+      focus: step.changes.length > 0 ? [step.revision] : [],
+    })),
+    cards: steps.flatMap((step, index) => createCard(step, index, recording)),
+    panels: listKeyPanels(input.watchers, steps),
+  }
+}
+
 export function showEtcdWrites(input: EtcdInput, recording: EtcdRecording, show: Show): void {
-  const lanes = groupByLane(input.watchers, input.watchers).map(createLane)
-  const columns = recording.steps.map(step => createColumn(step, input, recording))
+  const { steps } = recording
+  const charts = createCharts(createEtcdStory(input, recording))
 
-  for (const [index, step] of recording.steps.entries()) {
-    const command = step.command || formatWatchCommands(step, input.watchers)
-    const current = { first: index, last: index }
-    const chart: WatchTimelineChart = { type: 'watch-timeline', server: 'etcd', command, lanes, columns, current }
-
-    const simplified = index === columns.length - 1 ? createPhrase('simplified') : undefined
-    const content = { simplified, time: step.time, chart }
+  for (const [index, step] of steps.entries()) {
+    const simplified = index === steps.length - 1 ? createPhrase('simplified') : undefined
+    const content = { simplified, time: step.time, chart: charts[index] }
     show('delivered', { reasons: createCaption(step, input, recording) }, content)
   }
 }

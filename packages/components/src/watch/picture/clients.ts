@@ -1,7 +1,7 @@
 import type { ChartCanvas } from '#scenes/charts'
-/** The box of a watcher or a writer. */
+/** The box of a watcher. */
 import type { Box, Shape } from '#scenes/shapes'
-import type { Client } from './read-chart.ts'
+import type { Watcher } from './read-chart.ts'
 import { createBox, drawComponentBox, drawStackedName, measureLabel } from '#scenes/charts'
 import { createSymbol, getActorId, round, splitInTwoLines } from '#scenes/shapes'
 import { insetBox } from './layout.ts'
@@ -12,8 +12,8 @@ const SMALL_SYMBOL = { left: 7, size: 22, textIndent: 33 }
 const PADDING = { x: 4, y: 0 }
 const NAME_STYLE = { size: 21, weight: 700 }
 
-function listNameLines({ t }: ChartCanvas, { name, program, isComponent }: Client, width: number): string[] {
-  const text = isComponent && program.endsWith('-controller') ? t(program) : name
+function listNameLines({ t }: ChartCanvas, { name, program }: Watcher, width: number): string[] {
+  const text = program.endsWith('-controller') ? t(program) : name
   const isLong = measureLabel(text, NAME_STYLE) > width - PADDING.x - SYMBOL.textIndent
   return isLong && text.includes(' ') ? splitInTwoLines(text) : [text]
 }
@@ -21,13 +21,13 @@ function listNameLines({ t }: ChartCanvas, { name, program, isComponent }: Clien
 /** A long name leaves no room for the symbol. */
 export function drawClient(
   canvas: ChartCanvas,
-  client: Client,
+  client: Watcher,
   box: Box,
   { isActive }: { isActive: boolean },
 ): Shape[] {
-  const { name, program, isComponent } = client
+  const { name, program } = client
   const { shape, colour } = drawComponentBox(program, box, isActive)
-  if (isComponent && program === 'kube-scheduler') return [shape, ...drawStackedName(program, box, colour)]
+  if (program === 'kube-scheduler') return [shape, ...drawStackedName(program, box, colour)]
 
   const lines = listNameLines(canvas, client, box.w)
   const fits = (size: number, { textIndent }: typeof SYMBOL) =>

@@ -1,7 +1,7 @@
 /** One watch from close up: what its client means, and the HTTP response that stays open. */
 import type { Box, Shape } from '#scenes/shapes'
 import type { WatchContext } from './context.ts'
-import type { CloseUp, Events } from './read-chart.ts'
+import type { CloseUp, TokenEvent } from './read-chart.ts'
 import { centreLabel, createBox, createLabel, fadeIn, fillBox, HIGHLIGHT, measureLabel, TRIP } from '#scenes/charts'
 import { createPath, getColour, raised, TERMINAL } from '#scenes/shapes'
 import { getBottom } from './layout.ts'
@@ -40,8 +40,8 @@ function drawRequest(panel: Box, stream: Box, request: string): Shape[] {
   ]
 }
 
-function drawEventLine(left: number, baseline: number, { counts, labels }: Events): Shape[] {
-  const text = `${counts[0]!.type} ${labels[0]}`
+function drawEventLine(left: number, baseline: number, { type, pod }: TokenEvent): Shape[] {
+  const text = `${type} pod/${pod}`
   const marker = createBox(left - 6, baseline - CODE_STYLE.size, measureLabel(text, CODE_STYLE) + 12, 30)
 
   return [
@@ -50,15 +50,15 @@ function drawEventLine(left: number, baseline: number, { counts, labels }: Event
   ]
 }
 
-function drawResponse(panel: Box, { status, remark }: CloseUp, events: Events | undefined): Shape[] {
+function drawResponse(panel: Box, { status, remark }: CloseUp, event: TokenEvent | undefined): Shape[] {
   const left = panel.x + RESPONSE.padding
   const getBaseline = (row: number) => panel.y + RESPONSE.firstLineTop + row * RESPONSE.lineHeight + CODE_STYLE.size
-  const end = getBaseline(events ? 2 : 1)
+  const end = getBaseline(event ? 2 : 1)
   const remarkStyle = { size: 22, fill: HIGHLIGHT.fill, maxWidth: panel.w - 2 * RESPONSE.padding - CURSOR.gap }
 
   return [
     createLabel(left, getBaseline(0), status, { ...CODE_STYLE, weight: 400 }),
-    ...(events ? drawEventLine(left, getBaseline(1), events) : []),
+    ...(event ? drawEventLine(left, getBaseline(1), event) : []),
     fillBox(createBox(left, end - CURSOR.h + 3, CURSOR.w, CURSOR.h), { r: 0, fill: HIGHLIGHT.fill }),
     createLabel(left + CURSOR.gap, end, remark, remarkStyle),
   ]
@@ -67,16 +67,16 @@ function drawResponse(panel: Box, { status, remark }: CloseUp, events: Events | 
 export function drawCloseUp(context: WatchContext, closeUp: CloseUp): void {
   const { canvas, step, layout, times } = context
   const index = step.watchers.findIndex(({ id }) => id === closeUp.watcher)
-  const { events } = step.watchers[index]!
+  const { event } = step.watchers[index]!
   const { stream, watcher } = layout.rows[index]!
-  const answeredAt = events ? times.getDeparture(canvas.messages.at(-1)) + TRIP : times.requested
+  const answeredAt = event ? times.getDeparture(canvas.messages.at(-1)) + TRIP : times.requested
 
   const { area } = layout
   const top = getBottom(area) - RESPONSE.h
   const panel = createBox(area.x + INDENT, top, area.w - INDENT, RESPONSE.h)
   const panelWithBeam = { ...panel, y: getBottom(stream), h: getBottom(panel) - getBottom(stream) }
 
-  drawSpeech(context, watcher, closeUp.speech, events ? answeredAt : 0)
+  drawSpeech(context, watcher, closeUp.speech, event ? answeredAt : 0)
   canvas.add('http', panelWithBeam, drawRequest(panel, stream, closeUp.request))
-  canvas.add('http/response', panel, drawResponse(panel, closeUp, events), fadeIn(answeredAt))
+  canvas.add('http/response', panel, drawResponse(panel, closeUp, event), fadeIn(answeredAt))
 }

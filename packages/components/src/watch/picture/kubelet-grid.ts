@@ -117,7 +117,7 @@ function drawRecipient(canvas: ChartCanvas, { area, grid, originY }: GridLayout,
 
   const token = createBox(box.x - ARROW.length - TOKEN.w, originY - TOKEN.h / 2, TOKEN.w, TOKEN.h)
   const arrow = { from: token.x + ARROW.tailInset, to: box.x - ARROW.gap, y: originY }
-  const shapes = [drawHorizontalArrow(arrow, getColour('kube-apiserver')), drawEventToken(token, watcher.events!)]
+  const shapes = [drawHorizontalArrow(arrow, getColour('kube-apiserver')), drawEventToken(token, watcher.event!)]
 
   const motion = slideIn(canvas.isPortrait ? area.x - token.x : -TOKEN_SLIDE_DISTANCE, 0, SENT, TRIP)
   canvas.addMessage(canvas.messages[0]!, { ...token, w: box.x - token.x }, { x: area.x }, shapes, motion)

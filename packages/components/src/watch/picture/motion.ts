@@ -54,7 +54,7 @@ export function planTimes(canvas: ChartCanvas, step: WatchStep): WatchTimes {
   const isRequesting = messages.some(({ from, to }) => to === 'api' && from !== 'etcd')
   const isStoring = messages.some(({ to }) => to === 'etcd')
   const isReporting = messages.some(({ from }) => from === 'etcd')
-  const hop = isStoring && step.watchers.some(({ events }) => events) ? CHANGE : TRIP
+  const hop = isStoring && step.watchers.some(({ event }) => event) ? CHANGE : TRIP
 
   const requested = isRequesting ? LEAD + hop : LEAD
   // The close-up leaves out the writer, so its revision just appears.

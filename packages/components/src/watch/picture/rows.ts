@@ -1,4 +1,4 @@
-/** The right half of the watch chart: each watcher with its stream, its selector and the events that it gets. */
+/** The right half of the watch chart: each watcher with its stream, its selector and the event that it gets. */
 import type { Box, Motion, Shape, TimedMessage } from '#scenes/shapes'
 import type { WatchContext } from './context.ts'
 import type { WatcherRow } from './layout.ts'
@@ -13,7 +13,7 @@ import { drawBarrier, drawChevrons, drawEventToken, drawStream } from './tokens.
 
 interface Row extends Watcher {
   boxes: WatcherRow
-  /** The message that delivers its events in this step. */
+  /** The message that delivers its event in this step. */
   message: TimedMessage | undefined
   /** When that leaves the stream's entrance. */
   sentAt: number
@@ -23,43 +23,41 @@ interface Row extends Watcher {
 const HIGHLIGHT_LEAD = 1000
 /** Between an idle selector and its stream. */
 const SELECTOR_GAP = 4
-const STREAM_LABEL = { baseline: 7, paddingLeft: 16, paddingRight: 12, reservedWidth: 92, gap: 4 }
+const STREAM_LABEL = { baseline: 7, paddingLeft: 16, gap: 4 }
 const CHEVRON_PITCH = 22
 
 /** A request opens the stream, and a matching selector opens its gate. */
-function animateStream({ step, times }: WatchContext, { boxes, events, isConverted, sentAt }: Row): Motion | undefined {
-  if (!events) return step.closeUp && wipe('right', times.requested)
+function animateStream({ step, times }: WatchContext, { boxes, event, isConverted, sentAt }: Row): Motion | undefined {
+  if (!event) return step.closeUp && wipe('right', times.requested)
   if (!isConverted) return fadeIn(times.dispatched)
 
   const entrance = getEntrance(boxes)
   // Only a MODIFIED can change its type.
-  const count = events.counts.reduce((total, item) => total + item.count, 0)
-  const cached = drawEventToken(entrance, { ...events, counts: [{ type: 'MODIFIED', count }] })
-  const overlays = animateConversion(entrance, cached, drawEventToken(entrance, events), sentAt)
+  const cached = drawEventToken(entrance, { ...event, type: 'MODIFIED' })
+  const overlays = animateConversion(entrance, cached, drawEventToken(entrance, event), sentAt)
 
   return { ...fadeIn(sentAt - HIGHLIGHT_LEAD), overlays }
 }
 
 const getLabelBaseline = ({ y, h }: Box) => y + h / 2 + STREAM_LABEL.baseline
 
-/** The label counts the events that the token leaves out. */
-function drawOpenStream({ step }: WatchContext, { boxes: { stream, token }, events, missReason }: Row): Shape[] {
+function drawOpenStream({ step }: WatchContext, { boxes: { stream, token }, event }: Row): Shape[] {
   const { paddingLeft, gap } = STREAM_LABEL
   const colour = getColour('kube-apiserver')
-  const text = events?.otherCount ? `+${events.otherCount}` : 'watch'
-  const style = missReason ? { fill: soft } : { weight: 700, fill: colour }
+  const text = 'watch'
+  const style = { weight: 700, fill: colour }
 
   const room = token.x - stream.x - paddingLeft - gap
-  const isCovered = events && !findFitting([text], room, style)
+  const isCovered = event && !findFitting([text], room, style)
   const label = createLabel(stream.x + paddingLeft, getLabelBaseline(stream), text, {
     ...style,
-    maxWidth: events && room,
+    maxWidth: event && room,
   })
 
   return [
-    ...drawStream(stream, missReason ? undefined : 'kube-apiserver'),
+    ...drawStream(stream, 'kube-apiserver'),
     ...(isCovered ? [] : [label]),
-    ...(events || !step.closeUp ? [] : [drawChevrons(token, CHEVRON_PITCH, colour)]),
+    ...(event || !step.closeUp ? [] : [drawChevrons(token, CHEVRON_PITCH, colour)]),
   ]
 }
 
@@ -74,41 +72,33 @@ function drawShutGate({ canvas }: WatchContext, stream: Box, node: string): Shap
 /** It is just above its stream, and rises to make room for a token. It is highlighted if it converts the event. */
 function drawSelector(
   { canvas, times }: WatchContext,
-  { partId, selector, boxes, events, isConverted, sentAt }: Row,
+  { id, selector, boxes, event, isConverted, sentAt }: Row,
 ): void {
   if (selector === undefined) return
 
   const rise = boxes.stream.y - SELECTOR_GAP - (boxes.selector.y + boxes.selector.h)
-  const box = events ? boxes.selector : { ...boxes.selector, y: boxes.selector.y + rise }
+  const box = event ? boxes.selector : { ...boxes.selector, y: boxes.selector.y + rise }
   const textBox = insetBox(box, SELECTOR_PADDING)
 
   // A description, such as "all pods", isn't code.
   const mono = selector.includes('=') && findFitting([selector], textBox.w, { mono: true }) !== undefined
   const drawText = (fill: string) => drawFittedText(textBox, [{ text: selector, style: { mono, fill } }])
 
-  const id = `selector/${partId}`
-  if (!events) return canvas.add(id, box, drawText(soft))
-  if (!isConverted) return canvas.add(id, box, drawText(ink), slideIn(0, rise, times.dispatched))
+  const partId = `selector/${id}`
+  if (!event) return canvas.add(partId, box, drawText(soft))
+  if (!isConverted) return canvas.add(partId, box, drawText(ink), slideIn(0, rise, times.dispatched))
 
   const highlighted = [fillBox(insetBox(box, { x: 0, y: 2 }), { r: 5, fill: HIGHLIGHT.fill }), drawText(HIGHLIGHT.text)]
-  canvas.add(id, box, highlighted, slideIn(0, rise, sentAt - HIGHLIGHT_LEAD))
-}
-
-function drawShutter({ canvas, times }: WatchContext, { partId, boxes: { stream } }: Row, reason: string): void {
-  const { paddingRight, reservedWidth } = STREAM_LABEL
-  const style = { anchor: 'end', weight: 700, maxWidth: stream.w - reservedWidth } as const
-  const label = createLabel(stream.x + stream.w - paddingRight, getLabelBaseline(stream), canvas.t(reason), style)
-
-  canvas.add(`shutter/${partId}`, stream, [drawBarrier(stream), label], fadeIn(times.atStream - OVERLAP))
+  canvas.add(partId, box, highlighted, slideIn(0, rise, sentAt - HIGHLIGHT_LEAD))
 }
 
 function drawWatcher(context: WatchContext, row: Row): void {
   const { canvas } = context
-  const { id, events, request, node, boxes, message, sentAt } = row
+  const { id, event, request, node, boxes, message, sentAt } = row
 
   // If a gate opens, that is the step's news, and the other receivers stay in the background.
-  const isMinor = !node && context.step.watchers.some(other => other.node && other.events)
-  const isActive = request !== undefined || (events !== undefined && !isMinor)
+  const isMinor = !node && context.step.watchers.some(other => other.node && other.event)
+  const isActive = request !== undefined || (event !== undefined && !isMinor)
   const client = drawClient(canvas, row, boxes.watcher, { isActive })
   const arrival = isActive && request === undefined && fadeIn(sentAt + TRIP)
 
@@ -123,22 +113,21 @@ function drawWatcher(context: WatchContext, row: Row): void {
 
 function drawRow(context: WatchContext, row: Row): void {
   const { canvas } = context
-  const { partId, events, missReason, request, node, boxes, message, sentAt } = row
+  const { id, event, request, node, boxes, message, sentAt } = row
   const { stream, token } = boxes
 
-  const shapes = node && !events ? drawShutGate(context, stream, node) : drawOpenStream(context, row)
-  canvas.add(`stream/${partId}`, stream, shapes, animateStream(context, row))
+  const shapes = node && !event ? drawShutGate(context, stream, node) : drawOpenStream(context, row)
+  canvas.add(`stream/${id}`, stream, shapes, animateStream(context, row))
   // A request's arrow takes the selector's place.
   if (request === undefined) drawSelector(context, row)
-  if (missReason) drawShutter(context, row, missReason)
 
   drawWatcher(context, row)
 
-  if (!events) return
-  if (!message) return canvas.add(`token/${partId}`, token, drawEventToken(token, events), {})
+  if (!event) return
+  if (!message) return canvas.add(`token/${id}`, token, drawEventToken(token, event), {})
 
   const motion = slideIn(getEntrance(boxes).x - token.x, 0, sentAt, TRIP)
-  canvas.addMessage(message, token, { x: stream.x }, drawEventToken(token, events), motion)
+  canvas.addMessage(message, token, { x: stream.x }, drawEventToken(token, event), motion)
 }
 
 export function drawWatcherRows(context: WatchContext): void {

@@ -1,10 +1,9 @@
 import type { ChartCanvas } from '#scenes/charts'
-/** The watch chart: writes go left as arrows, and events go right as tokens, each in its own stream. */
+/** The talk's watch chart: writes go left as arrows, and events go right as tokens, each in its own stream. */
 import type { LocalizedFrame } from '#scenes/shapes'
 import { drawCloseUp } from './close-up.ts'
 import { drawPortraitConnector } from './columns.ts'
-import { drawCommandBar } from './command-bar.ts'
-import { drawEtcdWatches } from './etcd-watches.ts'
+import { drawEtcdWatch } from './etcd-watch.ts'
 import { drawKubeletGrid } from './kubelet-grid.ts'
 import { layOutWatch } from './layout.ts'
 import { planTimes } from './motion.ts'
@@ -22,13 +21,12 @@ export function drawWatchStreams(canvas: ChartCanvas, frames: readonly Localized
   const followsCloseUp = !step.closeUp && steps[canvas.frame.index - 1]?.closeUp !== undefined
   const context = { canvas, step, layout, times, followsCloseUp }
 
-  if (layout.command) drawCommandBar(canvas, step, layout.command, times.requested)
   drawEtcdKey(context)
   drawStorageColumns(context)
   drawEtcd(context)
   if (canvas.isPortrait) drawPortraitConnector(canvas, layout.apiServer, layout.area.y + layout.area.h)
   drawWatchCache(context)
-  drawEtcdWatches(context)
+  drawEtcdWatch(context)
 
   if (step.closeUp) drawCloseUp(context, step.closeUp)
   if (step.fanOut) drawKubeletGrid(context, step.fanOut.kubelets)

@@ -18,7 +18,7 @@ const DEFAULT_SIZE = 20
 const LINE_PITCH = 1.12
 const BASELINE = 0.36
 /** Where a line may break, best first. */
-export const BREAKS = [/(?<=[ ,])/, /(?<=[=/])/, /(?<=-)/, /(?<=\.)/, /(?<=.)/u]
+const BREAKS = [/(?<=[ ,])/, /(?<=[=/])/, /(?<=-)/, /(?<=\.)/, /(?<=.)/u]
 
 function wrapParagraph({ text, style }: Paragraph, width: number): Paragraph[] {
   const fits = (line: string) => measureLabel(line.trimEnd(), style) <= width

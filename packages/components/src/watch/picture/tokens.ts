@@ -1,14 +1,9 @@
-import type { LabelStyle } from '#scenes/charts'
-import type { EventCount, Writer } from '#scenes/frames'
+import type { Writer } from '#scenes/frames'
 import type { Box, Shape } from '#scenes/shapes'
 /** The shapes of watch events, which travel as pointed boxes called tokens, and of the streams that carry them. */
-import type { Events } from './read-chart.ts'
-import { centreLabel, createBox, createLabel, drawArrow, drawPodHexagon, fillBox, measureLabel } from '#scenes/charts'
+import type { TokenEvent } from './read-chart.ts'
+import { centreLabel, createBox, drawArrow, drawPodHexagon, fillBox } from '#scenes/charts'
 import { createPath, edge, getColour, ink, paper, raised } from '#scenes/shapes'
-import { findFitting, MIN_SIZE } from './text.ts'
-
-type TokenText = [title: string, detail: string]
-type TokenColours = Record<'fill' | 'title' | 'detail', string>
 
 export const TOKEN = { w: 164, h: 56, tip: 16 }
 const BARRIER = { w: 10, overhang: 4 }
@@ -17,69 +12,8 @@ export const ARROW_BOX = { halfWidth: 12, heightWithLabel: 46 }
 
 const RADIUS = 8
 const INSET = 4
-const TITLE = { padding: 6, minGap: 6 }
-/** Sizes, and baselines from the middle of a token. */
-const LINES = {
-  regular: { title: { size: 23, baseline: -3 }, detail: { size: 20, baseline: 19 } },
-  compact: { title: { size: 19, baseline: -3 }, detail: { size: 18, baseline: 14 } },
-}
 const POD = { radius: 20, inset: 19, typePadding: 7 }
 const CHEVRON = { w: 8, halfHeight: 7 }
-
-function getTokenColours(program: Writer, isSolid: boolean): TokenColours {
-  const colour = getColour(program)
-  const contrast = getColour(program, 'on')
-  return isSolid ? { fill: colour, title: contrast, detail: contrast } : { fill: paper, title: colour, detail: ink }
-}
-
-const getLines = ({ h }: Box) => (h < TOKEN.h ? LINES.compact : LINES.regular)
-
-function drawTokenText(box: Box, [title, detail]: TokenText, colours: TokenColours, isDetailCode = true): Shape[] {
-  const lines = getLines(box)
-  const style = { anchor: 'middle', maxWidth: box.w - INSET } as const
-  const drawLine = (text: string, { size, baseline }: typeof lines.title, lineStyle: LabelStyle) =>
-    createLabel(box.x + box.w / 2, box.y + box.h / 2 + baseline, text, { ...style, size, ...lineStyle })
-
-  return [
-    ...(title ? [drawLine(title, lines.title, { mono: true, weight: 800, fill: colours.title })] : []),
-    drawLine(detail, lines.detail, { mono: isDetailCode, fill: colours.detail }),
-  ]
-}
-
-const formatCount = ({ type, count }: EventCount) => (count === 1 ? type : `${type} ×${count}`)
-
-/** An event's type on the left, and its revision on the right. */
-function drawTitleWithRevision(box: Box, type: string, revision: number, colours: TokenColours): Shape[] {
-  const baseline = box.y + box.h / 2 + getLines(box).title.baseline
-  const typeStyle = { size: MIN_SIZE, mono: true, weight: 800, fill: colours.title }
-  const room = box.w - 2 * TITLE.padding - TITLE.minGap - measureLabel(type, typeStyle)
-  const text = findFitting([`rv ${revision}`], room) ?? String(revision)
-
-  return [
-    createLabel(box.x + TITLE.padding, baseline, type, typeStyle),
-    createLabel(box.x + box.w - TITLE.padding, baseline, text, { size: MIN_SIZE, anchor: 'end', fill: colours.detail }),
-  ]
-}
-
-/** The type is above the object and its revision. A long name needs the whole line, and so does a second type. */
-function drawEventText(box: Box, { counts, revision, labels }: Events, colours: TokenColours): Shape[] {
-  const [title, secondType] = counts.map(formatCount) as [string, string?]
-  if (secondType) {
-    const titleLine = LINES.compact.title
-    const style = { anchor: 'middle', mono: true, weight: 800, size: titleLine.size, fill: colours.title } as const
-    const drawType = (text: string, baseline: number) =>
-      createLabel(box.x + box.w / 2, box.y + box.h / 2 + baseline, text, { ...style, maxWidth: box.w - INSET })
-    return [drawType(title, titleLine.baseline), drawType(secondType, titleLine.baseline + titleLine.size)]
-  }
-
-  const width = box.w - INSET
-  const code = findFitting([revision === undefined ? labels[0] : `${labels[0]} rv ${revision}`], width, { mono: true })
-  if (code) return drawTokenText(box, [title, code], colours)
-
-  const label = findFitting(labels, width) ?? labels.at(-1)!
-  if (revision === undefined) return drawTokenText(box, [title, label], colours, false)
-  return [...drawTitleWithRevision(box, title, revision, colours), ...drawTokenText(box, ['', label], colours, false)]
-}
 
 function getTokenOutline({ x, y, w, h }: Box): string {
   const edgeLength = w - TOKEN.tip - RADIUS
@@ -89,52 +23,28 @@ function getTokenOutline({ x, y, w, h }: Box): string {
   return `M${x + RADIUS} ${y}h${edgeLength}${tip}h${-edgeLength}${roundedBack}z`
 }
 
-/** A message that points in its direction of travel. */
-function drawTokenShape(box: Box, sender: Writer, fill: string): Shape[] {
-  const { x, y, w, h } = box
-  const stroke = getColour(sender)
-
-  return [
-    // The stretch of the stream that the token covers.
-    createPath(`M${x + INSET} ${y + h / 2}h${w - 2 * INSET}`, { stroke, width: 2 }),
-    createPath(getTokenOutline(box), { fill, stroke, width: 3 }),
-  ]
-}
-
-const getTextBox = (token: Box): Box => ({ ...token, w: token.w - TOKEN.tip + INSET })
-
 /** The talk's pod, on a solid or a plain background. */
 export function drawPodMark(x: number, y: number, radius: number, letter: string, isOnSolid: boolean): Shape[] {
   const colour = getColour('kubelet')
   return drawPodHexagon(x, y, radius, letter, isOnSolid ? paper : colour, isOnSolid ? colour : paper)
 }
 
-function drawPodEvent(box: Box, type: string, pod: string, colours: TokenColours): Shape[] {
-  const podX = box.x + box.w - POD.inset
-  const typeBox = createBox(box.x + POD.typePadding, box.y, podX - POD.radius - box.x - POD.typePadding, box.h)
-  const isSolid = colours.fill !== paper
+/** ADDED is solid and other types are outlined, so that the audience can tell them apart from a distance. */
+export function drawEventToken(box: Box, { type, pod }: TokenEvent): Shape[] {
+  const { x, y, w, h } = box
+  const isSolid = type === 'ADDED'
+  const stroke = getColour('kube-apiserver')
+  const podX = x + w - TOKEN.tip + INSET - POD.inset
+  const typeBox = createBox(x + POD.typePadding, y, podX - POD.radius - x - POD.typePadding, h)
+  const typeStyle = isSolid ? { size: 26, fill: getColour('kube-apiserver', 'on') } : { size: 20, fill: stroke }
 
   return [
-    centreLabel(typeBox, type, { mono: true, weight: 800, size: isSolid ? 26 : 20, fill: colours.title }),
-    ...drawPodMark(podX, box.y + box.h / 2, POD.radius, pod, isSolid),
+    // The stretch of the stream that the token covers.
+    createPath(`M${x + INSET} ${y + h / 2}h${w - 2 * INSET}`, { stroke, width: 2 }),
+    createPath(getTokenOutline(box), { fill: isSolid ? stroke : paper, stroke, width: 3 }),
+    centreLabel(typeBox, type, { mono: true, weight: 800, ...typeStyle }),
+    ...drawPodMark(podX, y + h / 2, POD.radius, pod, isSolid),
   ]
-}
-
-/** ADDED is solid and other types are outlined, so that the audience can tell them apart from a distance. */
-function getEventColours({ counts }: Events): TokenColours {
-  return getTokenColours(
-    'kube-apiserver',
-    counts.every(({ type }) => type === 'ADDED'),
-  )
-}
-
-export function drawEventToken(box: Box, events: Events): Shape[] {
-  const colours = getEventColours(events)
-  const text = events.pod
-    ? drawPodEvent(getTextBox(box), events.counts[0]!.type, events.pod, colours)
-    : drawEventText(getTextBox(box), events, colours)
-
-  return [...drawTokenShape(box, 'kube-apiserver', colours.fill), ...text]
 }
 
 /** An open watch. It is grey without a sender, as behind a shut gate. */

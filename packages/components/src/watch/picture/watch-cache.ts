@@ -30,11 +30,11 @@ function drawFork({ canvas, step, layout: { apiServer, cache, rows }, times }: W
     return canvas.add('cache/branch', apiServer, shapes, motion)
   }
 
-  for (const [index, { partId, events }] of step.watchers.entries()) {
-    if (!events) continue
+  for (const [index, { id, event }] of step.watchers.entries()) {
+    if (!event) continue
 
     const stream = step.fanOut ? { ...cache, x: apiServer.x + apiServer.w } : rows[index]!.stream
-    canvas.add(`branch/${partId}/${events.id}`, apiServer, drawBranch(cache, stream, colour), motion)
+    canvas.add(`branch/${id}/${event.revision}`, apiServer, drawBranch(cache, stream, colour), motion)
   }
 }
 
@@ -53,5 +53,5 @@ export function drawWatchCache(context: WatchContext): void {
   ]
 
   canvas.add('cache', layout.cache, shapes, times.reported !== undefined && fadeIn(times.reported))
-  if (step.watchers.some(({ events }) => events)) drawFork(context)
+  if (step.watchers.some(({ event }) => event)) drawFork(context)
 }

@@ -1,10 +1,9 @@
 /** A request in the watch chart: from its client to the API server, which alone writes to etcd. */
 import type { Box, Shape } from '#scenes/shapes'
 import type { WatchContext } from './context.ts'
-import type { Client } from './read-chart.ts'
-import { createBox, createLabel, drawArrow, fadeIn, fillBox, LEAD, measureLabel, wipe } from '#scenes/charts'
-import { getColour, paper, red, soft } from '#scenes/shapes'
-import { drawClient } from './clients.ts'
+import type { Watcher } from './read-chart.ts'
+import { createBox, createLabel, drawArrow, fillBox, LEAD, measureLabel, wipe } from '#scenes/charts'
+import { getColour } from '#scenes/shapes'
 import { HEADER_HEIGHT, MARGIN } from './columns.ts'
 import { getMiddleY, insetBox } from './layout.ts'
 import { PAUSE } from './motion.ts'
@@ -12,7 +11,7 @@ import { layOutCards } from './storage.ts'
 import { drawFittedText, findFitting, MIN_SIZE } from './text.ts'
 import { ARROW_BOX, drawHorizontalArrow } from './tokens.ts'
 
-interface Request extends Client {
+interface Request extends Watcher {
   text: string
   box: Box
 }
@@ -24,7 +23,6 @@ const STORE_LABEL = { offsetX: 7, baseline: 26 }
 const STORE_ARROW_TOP = 17
 /** From etcd's edge. */
 const STORE_BEND = 50
-const NO_REVISION_HEIGHT = 50
 
 /** A text that is too long for one line of code is set in narrower type, and wraps. */
 function drawPill({ text, box }: Request, fill: string, textColour: string): Shape[] {
@@ -44,21 +42,19 @@ function drawPill({ text, box }: Request, fill: string, textColour: string): Sha
   return [fillBox(pill, { r: Math.min(height, PILL.h) / 2, fill }), ...label]
 }
 
-function drawRequest(request: Request, isFailure: boolean): Shape[] {
+function drawRequest(request: Request): Shape[] {
   const { box, program, text } = request
-  const colour = isFailure ? red : getColour(program)
+  const colour = getColour(program)
   const arrow = drawHorizontalArrow({ from: box.x + box.w, to: box.x + MARGIN, y: box.y + box.h / 2 }, colour)
 
-  return text ? [...arrow, ...drawPill(request, colour, isFailure ? paper : getColour(program, 'on'))] : arrow
+  return text ? [...arrow, ...drawPill(request, colour, getColour(program, 'on'))] : arrow
 }
 
 /** A watcher's request is flatter if a token follows below it. */
-function listRequests({ step: { writer, watchers }, layout }: WatchContext): Request[] {
-  if (writer) return [{ ...writer, text: writer.request, box: layout.writerRow!.request }]
-
+function listRequests({ step: { watchers }, layout }: WatchContext): Request[] {
   return watchers.flatMap((watcher, index) => {
     const { request, selector } = layout.rows[index]!
-    const box = watcher.events ? { ...request, y: selector.y, h: Math.min(selector.h, request.h) } : request
+    const box = watcher.event ? { ...request, y: selector.y, h: Math.min(selector.h, request.h) } : request
     return watcher.request === undefined ? [] : [{ ...watcher, text: watcher.request, box }]
   })
 }
@@ -110,36 +106,15 @@ function drawStoreArrow(context: WatchContext, request: Request): void {
   canvas.addMessage(message, box, { x: right }, shapes, wipe('left', start, times.stored! - start))
 }
 
-/** It takes the place of the arrow to etcd. */
-function drawNoRevision({ canvas, layout: { etcd, apiServer }, times }: WatchContext, isFailure: boolean): void {
-  const left = etcd.x + etcd.w
-  const box = createBox(left, apiServer.y, apiServer.x - left, NO_REVISION_HEIGHT)
-  const style = { anchor: 'middle', weight: 700, fill: isFailure ? red : soft } as const
-  const paragraphs = canvas
-    .t('no-revision')
-    .split(' ')
-    .map(text => ({ text, style }))
-
-  canvas.add('write/none', box, drawFittedText(box, paragraphs), fadeIn(times.requested))
-}
-
 export function drawWrite(context: WatchContext): void {
-  const { canvas, step, layout, times } = context
-  const { writer, noRevision } = step
-  if (noRevision) drawNoRevision(context, noRevision.isFailure)
-
+  const { canvas, times } = context
   const message = canvas.messages.find(({ from, to }) => to === 'api' && from !== 'etcd')
   const requests = listRequests(context)
   if (!message || requests.length === 0) return
 
-  if (writer) {
-    const box = layout.writerRow!.writer
-    canvas.add('writer', box, drawClient(canvas, writer, box, { isActive: true }), fadeIn(0))
-  }
-
   const first = requests[0]!.box
   const last = requests.at(-1)!.box
-  const shapes = requests.map(request => drawRequest(request, noRevision?.isFailure ?? false))
+  const shapes = requests.map(drawRequest)
   const motion = wipe('left', LEAD, times.requested - LEAD)
   canvas.addMessage(message, { ...first, h: last.y + last.h - first.y }, { x: first.x + first.w }, shapes, motion)
 

@@ -19,7 +19,7 @@ import { foldRevisions, getMaxFolds } from './fold-revisions.ts'
 import { getRank } from './rank-revisions.ts'
 import { isEssential, selectColumns } from './select-columns.ts'
 
-/** About five columns fit on a slide, and the command and a trigger take two. */
+/** etcd has room for about four cards, and the command takes one. */
 const MAX_LAST_COLUMNS = 3
 const RE_BACK_OFF = /BackOff$|ConfigError$/
 
@@ -114,7 +114,7 @@ export function endsWithOutcome(write: RecordedWrite): boolean {
 export function chooseSteps(context: CommandContext): SelectedStep[] {
   const folds = foldRevisions(context.write)
   const last = folds.at(-1)
-  if (!last || context.input.hasCaptions) return selectColumns(context, folds)
+  if (!last || context.input.hasCaptions || context.input.continues) return selectColumns(context, folds)
 
   const outcome = listOutcome(last, context.write)
   const main = outcome.length > 0 ? outcome : last.main

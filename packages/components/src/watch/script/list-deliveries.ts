@@ -1,5 +1,4 @@
 /** What each client receives of some revisions, or why it receives nothing. */
-import type { TimelineCell, TimelineEvent } from '#scenes/frames'
 import type { Watcher, WatchInput } from '../input/watch-input.ts'
 import type { Revision } from './list-revisions.ts'
 import type { RecordedWatcher, RecordedWrite } from './record-writes.ts'
@@ -12,6 +11,21 @@ export interface CommandContext {
   write: RecordedWrite
 }
 
+interface DeliveredEvent {
+  type: string
+  revision: number
+  /** The index of the client's watch that receives it. */
+  watch: number
+  /** That watch's selector has changed its type. */
+  isConverted: boolean
+}
+
+export interface Delivery {
+  events: readonly DeliveredEvent[]
+  /** Why there are none, unless the client doesn't watch that resource. */
+  missReason?: 'no-match' | 'other-namespace' | 'offline'
+}
+
 export type ClientWatch = Watcher & RecordedWatcher
 
 /** Watchers with the same name are one client. */
@@ -21,7 +35,7 @@ export function listClients({ input, write }: CommandContext): { name: string; w
 }
 
 /** Includes the events that arrive only after a resume. */
-export function listEvents(watches: readonly RecordedWatcher[], revisions: readonly Revision[]): TimelineEvent[] {
+export function listEvents(watches: readonly RecordedWatcher[], revisions: readonly Revision[]): DeliveredEvent[] {
   return revisions.flatMap(revision =>
     watches.flatMap(({ events }, watch) => {
       const type = events.get(revision.number)
@@ -30,7 +44,7 @@ export function listEvents(watches: readonly RecordedWatcher[], revisions: reado
   )
 }
 
-function getMissReason(watches: readonly ClientWatch[], revisions: readonly Revision[]): TimelineCell['missReason'] {
+function getMissReason(watches: readonly ClientWatch[], revisions: readonly Revision[]): Delivery['missReason'] {
   if (watches[0]!.offlineSince !== undefined) return 'offline'
 
   const inScope = watches.flatMap(({ kind, namespace }) =>
@@ -43,9 +57,9 @@ function getMissReason(watches: readonly ClientWatch[], revisions: readonly Revi
 }
 
 /** In the order of the clients. */
-export function listDeliveries(context: CommandContext, revisions: readonly Revision[]): TimelineCell[] {
+export function listDeliveries(context: CommandContext, revisions: readonly Revision[]): Delivery[] {
   return listClients(context).map(({ watches }) => {
-    const isLive = ({ watch, revision }: TimelineEvent) => revision <= (watches[watch]!.offlineSince ?? Infinity)
+    const isLive = ({ watch, revision }: DeliveredEvent) => revision <= (watches[watch]!.offlineSince ?? Infinity)
     const events = listEvents(watches, revisions).filter(isLive)
 
     return { events, missReason: events.length > 0 ? undefined : getMissReason(watches, revisions) }

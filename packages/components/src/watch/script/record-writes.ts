@@ -23,7 +23,7 @@ import {
   isReadOnly,
 } from '../../commands/describe-command.ts'
 import { API_SERVER, isStoppedBy, parseAction, runBuiltin, waitForAction } from './cluster-actions.ts'
-import { expandPodLetters, startExample } from './continue-example.ts'
+import { expandPodLetters, mapPodLetters, startExample } from './continue-example.ts'
 import { findStalls } from './find-stalls.ts'
 import { findSwitchId } from './identify-clients.ts'
 import { isCorrected } from './is-corrected.ts'
@@ -332,6 +332,7 @@ export async function recordWrites(
   recording[0]!.warnings.unshift(...setupWarnings)
   return recording.map(write => ({
     ...write,
+    podNames: input.continues ? mapPodLetters(cluster) : write.podNames,
     stalls: findStalls(cluster, input, write),
     isCorrected: isCorrected(cluster, write.revisions),
   }))

@@ -1,4 +1,4 @@
-/** Chooses the revisions of a step that get a column. */
+/** Chooses the revisions of a step that get a card in etcd. A column has those that share one. */
 import type { Fold } from './fold-revisions.ts'
 import type { CommandContext } from './list-deliveries.ts'
 import type { Revision } from './list-revisions.ts'
@@ -12,10 +12,10 @@ import {
   isStatusUpdate,
   startsTerminating,
 } from './classify-revision.ts'
-import { createRequest } from './create-columns.ts'
-import { summarizeRevisions } from './describe-revisions.ts'
+import { describeWriter, summarizeRevisions } from './describe-revisions.ts'
 import { addTriggers } from './find-trigger.ts'
 import { groupBy } from './group-by.ts'
+import { findSendingWatcher } from './identify-clients.ts'
 import { listChangedFields } from './list-changed-fields.ts'
 import { listDeliveries } from './list-deliveries.ts'
 
@@ -68,7 +68,10 @@ function getColumnKey(context: CommandContext, revision: Revision): string {
   const types = listDeliveries(context, [revision]).map(({ events }) => events.map(({ type }) => type))
   const outcome = summarizeRevisions([revision])
 
-  return JSON.stringify([getAction(revision), createRequest(input, revision.request), outcome, types])
+  const { request } = revision
+  const writer = findSendingWatcher(request, input.watchers) ?? describeWriter(request)
+
+  return JSON.stringify([getAction(revision), writer, request.resource.split('/')[1] ?? request.verb, outcome, types])
 }
 
 /** The last main revision of each object. */

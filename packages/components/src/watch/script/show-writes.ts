@@ -4,8 +4,7 @@ import type { RecordedWrite } from './record-writes.ts'
 import { ALL_NAMESPACES } from '../input/watch-input.ts'
 import { CORRECTION_NOTICE, OFFLINE_NOTICE, SILENCE_NOTICE, STALL_NOTICES } from '../input/watch-notices.ts'
 import { findSendingWatcher, findSwitchId } from './identify-clients.ts'
-import { showPipes } from './show-pipes.ts'
-import { showTimeline } from './show-timeline.ts'
+import { showPanels } from './show-panels.ts'
 
 /** Says where the watched objects are, if they change and no watcher hears of it. */
 function explainSilence({ watchers }: WatchInput, recording: readonly RecordedWrite[]): string | undefined {
@@ -52,12 +51,9 @@ function reportNotices(input: WatchInput, recording: readonly RecordedWrite[], w
   if (input.hasCaptions && recording.some(({ isCorrected }) => isCorrected)) warn('captions', CORRECTION_NOTICE)
 }
 
-/** The talk's controls continue its picture. Any other input is a timeline. */
 export function showWrites(input: WatchInput, recording: readonly RecordedWrite[], show: Show, warn?: Warn): void {
   for (const { path, message } of recording.flatMap(({ warnings }) => warnings)) warn?.(path, message)
 
-  if (input.continues) return showPipes(input, recording, show)
-
-  if (warn) reportNotices(input, recording, warn)
-  showTimeline(input, recording, show)
+  if (warn && !input.continues) reportNotices(input, recording, warn)
+  showPanels(input, recording, show)
 }

@@ -123,9 +123,9 @@ export function explainError(noRevision: NoRevision): Phrase {
   return createPhrase('quoted-error', { status, error: truncateWords(message, MAX_ERROR_LENGTH) })
 }
 
-export function explainResume(context: StepContext, deliveries: readonly Delivery[]): Phrase {
+export function explainResume(context: StepContext): Phrase {
   const clients = listClients(context).filter(({ watches }) => watches[0]!.resumes)
-  const hasEvents = String(deliveries.some(({ events }) => events.length > 0))
+  const hasEvents = String(context.write.watchers.some(({ resumes, received }) => resumes && received.after > received.before))
   const versions = [...new Set(clients.flatMap(({ watches }) => watches.map(({ offlineSince }) => offlineSince)))]
 
   return createPhrase('resumed', {

@@ -1,0 +1,133 @@
+/** Draws a watch with its own input: etcd's revisions, the API server, and what each watcher has received. */
+import type { Translate } from '#client/translate'
+import type { ChartCanvas } from '#scenes/charts'
+import type { Box, LocalizedFrame, Motion } from '#scenes/shapes'
+import type { Card, PanelsChart, PanelsLayout, Row } from './layout.ts'
+import type { Beat } from './timing.ts'
+import { centreLabel, createLabel, fadeIn, fillBox, LEAD, morph } from '#scenes/charts'
+import { apiServerFill, createCross, getColour, ink, paper, splitInTwoLines } from '#scenes/shapes'
+import { drawFittedText, MIN_SIZE } from '../picture/text.ts'
+import { API_TITLE_HEIGHT, drawArrows } from './draw-arrows.ts'
+import { drawEtcd, formatRevisions, layOutCards } from './draw-etcd.ts'
+import { drawPanel, layOutRows } from './draw-panel.ts'
+import { drawWindow } from './draw-window.ts'
+import { layOutPanels } from './layout.ts'
+import { findBeat, planBeats } from './timing.ts'
+
+/** Earlier rows and cards make room before anything else moves. */
+const SCROLL = morph(0, LEAD)
+/** In px. */
+const API_BASELINES = [16, 33]
+const CROSS = { radius: 13, offset: 62 }
+
+/** Each step is drawn by itself, and a layout measures all of them. */
+const layouts = new WeakMap<readonly LocalizedFrame[], PanelsLayout>()
+
+const listCharts = (frames: readonly LocalizedFrame[]) =>
+  frames.flatMap(({ chart }) => (chart?.type === 'watch-panels' ? [chart] : []))
+
+function drawApiServer(canvas: ChartCanvas, { apiServer }: PanelsChart, box: Box): void {
+  const isStopped = apiServer === 'stopped'
+  const name = canvas.t('api-server')
+  const frame = isStopped ? { fill: paper, dash: '7 5' } : { fill: apiServerFill }
+  const centre = box.x + box.w / 2
+
+  if (canvas.isPortrait) {
+    const colour = getColour('kube-apiserver')
+    const label = centreLabel(box, name, { weight: 700, fill: colour })
+    const cross = isStopped ? createCross(centre / 2, box.y + box.h / 2) : []
+    return canvas.add('api', box, [fillBox(box, { ...frame, stroke: colour, width: 2 }), label, cross])
+  }
+
+  const style = { size: MIN_SIZE, weight: 700, anchor: 'middle', fill: getColour('kube-apiserver', 'on') } as const
+  canvas.add('api', box, [
+    drawWindow(box, API_TITLE_HEIGHT, 'kube-apiserver', frame),
+    splitInTwoLines(name).map((text, line) => createLabel(centre, box.y + API_BASELINES[line]!, text, { ...style, maxWidth: box.w })),
+    isStopped ? createCross(centre, box.y + CROSS.offset, CROSS.radius) : [],
+  ])
+}
+
+function drawBanner(canvas: ChartCanvas, text: string, box: Box): void {
+  const frame = fillBox(box, { r: 6, fill: paper, stroke: ink, width: 1.5, dash: '7 5' })
+  const style = { size: MIN_SIZE, weight: 600, anchor: 'middle', fill: ink } as const
+
+  canvas.add('banner', box, [frame, drawFittedText(box, [{ text, style }])])
+}
+
+function animateCard(beats: readonly Beat[], card: Card): Motion {
+  const time = beats.find(beat => beat.card === card)?.times.store
+  return time ? fadeIn(...time) : SCROLL
+}
+
+export function drawWatchPanels(canvas: ChartCanvas, chart: PanelsChart, frames: readonly LocalizedFrame[]): void {
+  const layout = layouts.get(frames) ?? layOutPanels(listCharts(frames), canvas.width)
+  layouts.set(frames, layout)
+
+  const beats = planBeats(chart)
+  const cards = layOutCards(chart, layout.etcd)
+  const animateArrival = (row: Row) => fadeIn(...findBeat(beats, row).times.receive!)
+
+  const command = { text: `$ ${chart.command}`, style: { mono: true, weight: 600, fill: ink } }
+  if (chart.command) canvas.add('command', layout.command, drawFittedText(layout.command, [command]), fadeIn(0))
+  if (chart.banner) drawBanner(canvas, chart.banner, layout.banner)
+
+  drawEtcd(canvas, layout.etcd, cards, card => animateCard(beats, card))
+  if (chart.apiServer) drawApiServer(canvas, chart, layout.api)
+
+  for (const [index, panel] of chart.panels.entries()) {
+    drawPanel(canvas, panel, layout.panels[index]!, {
+      id: `panel/${index}`,
+      eventColour: getColour(chart.apiServer ? 'kube-apiserver' : 'etcd'),
+      getMotion: row => (row.isNew ? animateArrival(row) : SCROLL),
+      getHighlightMotion: animateArrival,
+    })
+  }
+
+  const rows = chart.panels.map((panel, index) => layOutRows(panel, layout.panels[index]!))
+  drawArrows({ canvas, chart, layout, cards, rows, beats })
+}
+
+const joinWords = (words: readonly (string | false | undefined)[], separator = ' ') => words.filter(Boolean).join(separator)
+
+/** The command, etcd's cards and each panel's rows as text, one per line. */
+export function describeWatchPanels({ banner, command, cards, panels }: PanelsChart, translate: Translate): string {
+  const describeCard = (card: Card) => {
+    const { subject, details, writer, kind, isCompacted } = card
+    const number = formatRevisions(card)
+    const revision = number && `${translate({ key: 'scene.chart.revision-heading' })} ${number}`
+    const by = writer && kind === 'revision' && translate({ key: 'scene.chart.by', params: { name: writer.name } })
+    return joinWords([revision, subject, ...details, by, isCompacted && translate({ key: 'scene.timeline.compacted' })], ', ')
+  }
+
+  const panelLines = panels.map(({ name, watches, rows, fold }) => {
+    const texts = rows.map(({ label, text, cells, note }) => {
+      const values = cells.map(cell => joinWords([cell.text, cell.unit]))
+      return joinWords([joinWords([label, text]), ...values, note], ', ')
+    })
+    return `${name} (${watches}): ${joinWords([fold, ...texts], '. ')}.`
+  })
+
+  return joinWords([banner, command, cards.length > 0 && `etcd: ${cards.map(describeCard).join('. ')}.`, ...panelLines], '\n')
+}
+
+function listEssentialIds({ cards, panels }: PanelsChart): string[] {
+  return [cards, ...panels.map(({ rows }) => rows)].flatMap((items, list) =>
+    items.flatMap(({ id, isEssential }) => (isEssential ? `${list}/${id}` : [])),
+  )
+}
+
+/** The last step, and the last to show any essential row or card that no later page has. */
+export function selectWatchPages(frames: readonly LocalizedFrame[]): LocalizedFrame[] {
+  const printedIds = new Set<string>()
+  const pages: LocalizedFrame[] = []
+
+  for (const frame of frames.toReversed()) {
+    const ids = listCharts([frame]).flatMap(listEssentialIds)
+    if (pages.length > 0 && ids.every(id => printedIds.has(id))) continue
+
+    pages.unshift(frame)
+    for (const id of ids) printedIds.add(id)
+  }
+
+  return pages
+}

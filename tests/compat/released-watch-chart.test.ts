@@ -30,10 +30,13 @@ it('draws the watch chart of a scene that was copied from 0.8.0', () => {
   }
   const messages = [{ id: 'event-81-0', kind: 'delivers', from: 'api', to: 'watcher/frontend', turn: 1 }]
 
-  const { parts, lines } = drawReleasedChart(chart, messages)
-  expect(parts.find(({ id }) => id === 'etcd/81')!.marks).toContain('PUT')
-  expect(parts.find(({ id }) => id === 'shutter/backend')!.marks).toContain('no match')
-  expect(lines[0]!.marks).toMatch(/DELETED.*pod\/a \+2/)
+  const { altText, parts } = drawReleasedChart(chart, messages)
+  expect(altText!.split('\n').slice(1)).toEqual([
+    'etcd: revision 81, pod/a, MODIFIED.',
+    'frontend (app=web): … 2 more. DELETED pod/a.',
+    'backend (app=db): no events.',
+  ])
+  expect(parts.map(({ id }) => id)).toContain('event/0/81-DELETED')
 })
 
 it('draws the offline and resuming watchers of a scene that was copied from 0.9.0', () => {
@@ -48,7 +51,6 @@ it('draws the offline and resuming watchers of a scene that was copied from 0.9.
     ],
   }
 
-  const { parts, lines } = drawReleasedChart(chart, [{ id: 'resume', kind: 'asks', from: 'watcher/audit', to: 'api' }])
-  expect(parts.find(({ id }) => id === 'shutter/backup')!.marks).toContain('offline')
-  expect(lines[0]!.marks).toContain('from 95')
+  const { altText } = drawReleasedChart(chart, [{ id: 'resume', kind: 'asks', from: 'watcher/audit', to: 'api' }])
+  expect(altText).toBe('audit (pods): resumed after revision 95.\nbackup (pods): offline.')
 })

@@ -198,11 +198,12 @@ describe('the watch’s controls', () => {
   async function listEvents(state: ControlState): Promise<string[]> {
     const { frames } = await playChange(controls, state)
     const charts = frames.flatMap(({ chart }) =>
-      chart?.type === 'command-watch' && chart.writeIndex === state.length - 1 ? [chart] : [],
+      chart?.type === 'watch-panels' && chart.writeIndex === state.length - 1 ? [chart] : [],
     )
 
-    return charts[0]!.watchers.map((_, index) => {
-      const types = charts.flatMap(({ watchers }) => watchers[index]!.events?.counts.map(({ type }) => type) ?? [])
+    return charts[0]!.panels.map((_, index) => {
+      const rows = charts.flatMap(({ panels }) => panels[index]!.rows)
+      const types = rows.filter(({ kind, isNew }) => kind === 'event' && isNew).map(({ label }) => label)
       return [...new Set(types)].sort().join(' ')
     })
   }

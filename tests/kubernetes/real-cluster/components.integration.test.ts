@@ -169,8 +169,8 @@ describe.runIf(hasControlPlane())('a real control plane (needs kube-apiserver)',
     const setup = ['kubectl create configmap a', 'kubectl create configmap b']
     const writes = ['kubectl delete configmap b', ...restart]
     const watchers = [{ name: 'client', resource: 'configmaps', offline: writes.map((_, index) => index + 1) }]
-    const cells = (await listCharts({ watchers, setup, writes })).at(-1)!.columns.map(({ cells }) => cells[0]!)
-    expect(cells.flatMap(({ error, events }) => error ?? events.map(({ type }) => type))).toEqual([answer])
+    const { rows } = (await listCharts({ watchers, setup, writes })).at(-1)!.panels[0]!
+    expect(rows.filter(({ kind }) => kind === 'error' || kind === 'event').map(({ label }) => label)).toEqual([answer])
 
     const { open, send, runKubectl, stopApiServer, startApiServer } = await startCluster()
     const listNames = async () => (await send('GET', CONFIG_MAPS)).items.map(({ metadata }: Pod) => metadata.name)

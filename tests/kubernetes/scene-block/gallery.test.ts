@@ -109,7 +109,7 @@ it('plays the examples of each component and of a lab, without a warning', async
   const examples = await playComponentExamples(page)
 
   const chartTypes = examples.map(({ frames, step }) => frames[step]?.chart?.type)
-  const counts = { 'watch-timeline': 5, 'scheduling': 3, 'scheduling-lab': 3 }
+  const counts = { 'watch-panels': 5, 'scheduling': 3, 'scheduling-lab': 3 }
   expect(chartTypes).toEqual(
     Object.entries(counts).flatMap(([type, count]) => Array.from({ length: count }).fill(type)),
   )

@@ -7,7 +7,7 @@ import { drawPortraitScene, drawScene } from '../../../packages/components/src/d
 import { withCaptionsProp } from '../../../packages/components/src/scene-tags.ts'
 import scene from '../../../packages/components/src/watch/etcd-watch.ts'
 import { drawInEnglish } from '../../../packages/components/test/chart-timing.ts'
-import { playColumns } from '../../../packages/components/test/watch/play-watch-steps.ts'
+import { playCards } from '../../../packages/components/test/watch/play-watch-steps.ts'
 import { findTextProblems } from '../../../packages/components/test/watch/watch-texts.ts'
 import { listSceneWarnings } from '../../../packages/kubernetes/src/deck/list-scene-warnings.ts'
 import { parseSceneTags } from '../../../packages/kubernetes/src/vite/parse-scene-tags.ts'
@@ -78,21 +78,16 @@ it('shows the Ready pod for which the next one has waited', async () => {
   expect(caption).toMatch(/^The previous pod is Ready/)
 })
 
-it('keeps the command and the trigger when columns scroll, and prints every column', async () => {
+it('keeps the command’s revision in every step, on a slide and on a phone', async () => {
   const { frames, altText } = await playToEnd({
     watchers: [...watch('deployments', 'replicasets'), { name: 'scheduler', fieldSelector: 'spec.nodeName=' }],
     setup: ['kubectl create deployment shop --image=nginx'],
     writes: ['kubectl scale deployment shop --replicas=5'],
   })
-  const slides = drawScene(frames, french)
-  const listCards = (steps: typeof slides) =>
-    new Set(steps.flatMap(({ parts }) => parts.map(({ id }) => id)).filter(id => id.endsWith('/card')))
 
-  expect(altText).toMatch(/Deployment shop replicas: 1 → 5.*\n.*ReplicaSet shop replicas: 1 → 5/)
-  expect(altText).not.toContain('pod B')
-  expect(listCards(slides.filter(({ isPrinted }) => isPrinted))).toEqual(listCards(slides))
-  for (const step of [...slides, ...drawPortraitScene(frames, french).drawings])
-    expect([...listCards([step])]).toContain('column/1/card')
+  expect(altText).toContain('Deployment shop, replicas: 1 → 5')
+  for (const { parts } of [...drawScene(frames, french), ...drawPortraitScene(frames, french).drawings])
+    expect(parts.map(({ id }) => id)).toContain('card/0')
 })
 
 it('ends with the replica that fits nowhere, and the reason', async () => {
@@ -174,9 +169,9 @@ it.each([
   ['kube-system', true, true],
 ])('shows node Leases to a watcher of %s, with captions %s: %s', async (namespace, hasCaptions, isShown) => {
   const watchers = [{ name: 'audit', resource: 'leases', namespace }]
-  const columns = await playColumns({ watchers, writes: ['sleep 15'], hasCaptions })
+  const cards = await playCards({ watchers, writes: ['sleep 15'], hasCaptions })
 
-  expect(columns.join().includes('renewTime')).toBe(isShown)
+  expect(cards.join().includes('renewTime')).toBe(isShown)
 })
 
 describe('a story that stalls', () => {

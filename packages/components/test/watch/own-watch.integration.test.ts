@@ -13,7 +13,7 @@ import { createKubectlEnv, createKubectlRunner, hasKubectl, KUBECTL_PATH } from 
 import { readWatchInput } from '../../src/watch/input/watch-input.ts'
 import { recordWrites } from '../../src/watch/script/record-writes.ts'
 import { OWN_WATCHES } from './own-watches.ts'
-import { listCharts } from './play-watch-steps.ts'
+import { playStory } from './play-watch-steps.ts'
 
 interface PrintedEvent {
   type: string
@@ -53,7 +53,7 @@ it.skipIf(!hasKubectl).each(['label', 'kubelets', 'long'] as const)(
   async name => {
     const input = readWatchInput(OWN_WATCHES[name])!
     const recording = await recordWrites(input)
-    const { columns } = (await listCharts(OWN_WATCHES[name]))[0]!
+    const { panels } = await playStory(OWN_WATCHES[name])
 
     const cluster = createExampleCluster({ serviceType: 'none' })
     const cache = getApiServer(cluster).server.caches[input.watchers[0]!.resource]!
@@ -88,14 +88,14 @@ it.skipIf(!hasKubectl).each(['label', 'kubelets', 'long'] as const)(
       )
       await expect.poll(listPrinted, POLL).toEqual(expected)
 
-      for (const [lane, printed] of listPrinted().entries()) {
-        const events = columns.flatMap(({ cells }) => cells[lane]!.events)
+      for (const [panel, printed] of listPrinted().entries()) {
+        const events = panels[panel]!.rows.filter(({ kind }) => kind === 'event')
         const drawn = changes.flatMap(change =>
           events
             .filter(({ revision }) => revision === change.revision)
-            .map(({ type }) => describeEvent({ ...change, type }, changes)),
+            .map(({ label }) => describeEvent({ ...change, type: String(label) }, changes)),
         )
-        expect(drawn).toEqual(printed.filter(event => drawn.includes(event) || !event.startsWith('MODIFIED')))
+        expect(drawn).toEqual(printed)
       }
     }
   },

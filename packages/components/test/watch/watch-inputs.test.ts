@@ -10,7 +10,7 @@ import { drawPortraitScene, drawScene } from '../../src/draw-scene.ts'
 import scene from '../../src/watch/etcd-watch.ts'
 import { drawInEnglish } from '../chart-timing.ts'
 import { OWN_WATCHES } from './own-watches.ts'
-import { getWatchCaptions, playColumns } from './play-watch-steps.ts'
+import { getWatchCaptions, playCards } from './play-watch-steps.ts'
 import { findTextProblems } from './watch-texts.ts'
 
 const RE_TAG_OR_SPACE = /<[^<>]*>|\s/g
@@ -43,15 +43,15 @@ const BACKUP_WATCH = {
 }
 
 it('gives a status update its own step if it changes what a watcher sees', async () => {
-  const columns = await playColumns(OWN_WATCHES.kubelets)
-  expect(columns).toContain('[kubelet 2] status | pod web: Running | no-match | no-match | MODIFIED | ADDED')
+  const cards = await playCards(OWN_WATCHES.kubelets)
+  expect(cards).toContain('[kubelet 2] | pod web: Running | - | - | MODIFIED | ADDED')
 })
 
 it('starts with kubectl’s own write, and folds the repeats for other replicas', async () => {
-  const columns = await playColumns({ ...OWN_WATCHES.replicas, writes: OWN_WATCHES.replicas.writes.slice(0, 2) })
+  const cards = await playCards({ ...OWN_WATCHES.replicas, writes: OWN_WATCHES.replicas.writes.slice(0, 2) })
 
-  expect(columns[0]).toBe('kubectl scale | Deployment shop: replicas: 1 → 3 | - | - | -')
-  expect(columns.at(-1)).toMatch(/^kubectl patch \| (?:pod [ABC]: label track=canary,? ){3}.* ADDED, ADDED, ADDED$/)
+  expect(cards[0]).toBe('kubectl | Deployment shop: replicas: 1 → 3 | - | - | -')
+  expect(cards.at(-1)).toMatch(/^kubectl \| (?:pod [ABC]: label track=canary,? ){3}.* ADDED, ADDED, ADDED$/)
 })
 
 it('keeps a pod with a finalizer while kubectl waits, and deletes it with the finalizer', async () => {
@@ -67,7 +67,7 @@ it('keeps a pod with a finalizer while kubectl waits, and deletes it with the fi
 })
 
 it('gives each watcher its own resource and namespace', async () => {
-  const columns = await playColumns({
+  const cards = await playCards({
     resource: 'configmaps',
     watchers: [
       { name: 'dev', namespace: 'dev' },
@@ -79,76 +79,76 @@ it('gives each watcher its own resource and namespace', async () => {
     writes: ['kubectl create configmap a -n dev'],
   })
 
-  expect(columns[0]).toBe('kubectl create | ConfigMap a (dev): created | ADDED | ADDED | other-namespace | -')
+  expect(cards[0]).toBe('kubectl | ConfigMap a (dev): created | ADDED | ADDED | - | -')
 })
 
 it.each(['manifests/web.yaml', './manifests/web.yaml', 'manifests'])('applies the files at %s', async path => {
   const files = { 'manifests/web.yaml': WEB_YAML }
-  const columns = await playColumns({
+  const cards = await playCards({
     resource: 'configmaps',
     watchers: [{ name: 'all' }],
     files,
     writes: [`kubectl apply -f ${path}`],
   })
-  expect(columns).toEqual(['kubectl create | ConfigMap a: created, ConfigMap b: created | ADDED, ADDED'])
+  expect(cards).toEqual(['kubectl | ConfigMap a: created, ConfigMap b: created | ADDED, ADDED'])
 })
 
 it('watches a custom resource', async () => {
-  const columns = await playColumns({ ...BACKUP_WATCH, writes: ['kubectl apply -f a.yaml'] })
-  expect(columns).toEqual(['kubectl create | Backup a: created | ADDED'])
+  const cards = await playCards({ ...BACKUP_WATCH, writes: ['kubectl apply -f a.yaml'] })
+  expect(cards).toEqual(['kubectl | Backup a: created | ADDED'])
 })
 
 it('credits the API server with what a request makes it write elsewhere', async () => {
-  const quota = await playColumns({
+  const quota = await playCards({
     watchers: [{ name: 'quota', resource: 'resourcequotas' }],
     setup: ['kubectl create quota q --hard=pods=1'],
     writes: ['kubectl run a --image=nginx'],
   })
   expect(quota).toEqual([
-    'API server status | ResourceQuota q: used.pods: 1 | MODIFIED',
-    'kubectl create | pod a: Pending | -',
+    'API server | ResourceQuota q: used.pods: 1 | MODIFIED',
+    'kubectl | pod a: Pending | -',
   ])
 
-  const backups = await playColumns({
+  const backups = await playCards({
     ...BACKUP_WATCH,
     writes: ['kubectl apply -f a.yaml', 'kubectl delete -f crd.yaml'],
   })
-  expect(backups.at(-1)).toBe('API server delete | Backup a: deleted | DELETED')
+  expect(backups.at(-1)).toBe('API server | Backup a: deleted | DELETED')
 })
 
 it('shows that a rollout scales the old ReplicaSet down', async () => {
-  const columns = await playColumns({
+  const cards = await playCards({
     watchers: [{ name: 'all', resource: 'replicasets' }],
     setup: ['kubectl create deployment web --image=nginx:1.27', 'kubectl set image deployment/web nginx=nginx:1.28'],
     writes: ['kubectl rollout undo deployment/web'],
   })
-  expect(columns).toContainEqual(expect.stringContaining('old ReplicaSet: replicas: 1 → 0'))
+  expect(cards).toContainEqual(expect.stringContaining('old ReplicaSet: replicas: 1 → 0'))
 })
 
 it.each([
   ['--image=nginx:nope', /pod a: (?:ErrImagePull|ImagePullBackOff)/],
   ['--image=busybox -- false', /pod a: CrashLoopBackOff/],
 ])('says why a container with %s waits', async (flags, reason) => {
-  const columns = await playColumns({ watchers: [{ name: 'all' }], writes: [`kubectl run a ${flags}`] })
-  expect(columns.at(-1)).toMatch(reason)
+  const cards = await playCards({ watchers: [{ name: 'all' }], writes: [`kubectl run a ${flags}`] })
+  expect(cards.at(-1)).toMatch(reason)
 })
 
 it('names observedGeneration if nothing else changes', async () => {
-  const columns = await playColumns({
+  const cards = await playCards({
     watchers: [{ name: 'all', resource: 'deployments' }],
     setup: ['kubectl create deployment web --image=nginx'],
     writes: [`kubectl patch deployment web -p '{"spec": {"revisionHistoryLimit": 5}}'`],
   })
-  expect(columns[1]).toContain('observedGeneration: 2')
+  expect(cards[1]).toContain('observedGeneration: 2')
 })
 
 it('leaves out the Events of the cluster’s start', async () => {
-  const columns = await playColumns({
+  const cards = await playCards({
     resource: 'events',
     watchers: [{ name: 'all' }],
     writes: ['kubectl run a --image=nginx'],
   })
-  expect(columns.map(step => step.split(' | ')[0])).toEqual(['kubectl create', 'scheduler create', 'kubelet create'])
+  expect(cards.map(step => step.split(' | ')[0])).toEqual(['kubectl create', 'scheduler create', 'kubelet create'])
 })
 
 it('names both watchers between which a binding moves a pod', async () => {
@@ -159,12 +159,12 @@ it('names both watchers between which a binding moves a pod', async () => {
 it('names the disruption controller', async () => {
   const spec = { minAvailable: 1, selector: { matchLabels: { run: 'a' } } }
   const budget = { apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata: { name: 'a' }, spec }
-  const columns = await playColumns({
+  const cards = await playCards({
     watchers: [{ name: 'all', resource: 'poddisruptionbudgets' }],
     files: { 'a.yaml': JSON.stringify(budget) },
     writes: ['kubectl apply -f a.yaml'],
   })
-  expect(columns[1]).toMatch(/^disruption controller /)
+  expect(cards[1]).toMatch(/^disruption controller /)
 })
 
 it('names the only writer of different changes', async () => {
@@ -201,14 +201,14 @@ it('gives no single resourceVersion for watchers that resume from different ones
 it('names a Secret’s changed key without its value', async () => {
   const secret = (password: string) =>
     `{ apiVersion: v1, kind: Secret, metadata: { name: db }, stringData: { password: ${password} } }`
-  const columns = await playColumns({
+  const cards = await playCards({
     resource: 'secrets',
     watchers: [{ name: 'all' }],
     files: { old: secret('one'), new: secret('two') },
     setup: ['kubectl apply -f old'],
     writes: ['kubectl apply -f new'],
   })
-  expect(columns[0]).toBe('kubectl patch | Secret db: data.password | MODIFIED')
+  expect(cards[0]).toBe('kubectl | Secret db: data.password | MODIFIED')
 })
 
 it('warns about an unmodelled field only if it would change the revisions', async () => {
@@ -236,9 +236,9 @@ it.each([
   ['configmaps', 'kubectl apply -f a.yaml\n{ apiVersion: v1, kind: ConfigMap, metadata: { name: a } }'],
   ['pods', 'kubectl run a --image=busybox -- false'],
 ])('watches %s', async (resource, command) => {
-  const columns = await playColumns({ resource, watchers: [{ name: 'all' }], writes: [command] })
+  const cards = await playCards({ resource, watchers: [{ name: 'all' }], writes: [command] })
   const change = resource === 'pods' ? 'pending' : 'created'
-  expect(columns[0]!.toLowerCase()).toBe(`kubectl create | ${resource.slice(0, -1)} a: ${change} | added`)
+  expect(cards[0]!.toLowerCase()).toBe(`kubectl | ${resource.slice(0, -1)} a: ${change} | added`)
 })
 
 it.each([
@@ -246,12 +246,12 @@ it.each([
   ['kubectl delete node node-1', 'DELETED'],
   ['kubectl create cronjob c --image=busybox --schedule="* * * * *" -- date', 'ADDED'],
 ])('waits for the effect of %s', async (command, events) => {
-  const columns = await playColumns({
+  const cards = await playCards({
     watchers: [{ name: 'audit' }],
     setup: ['kubectl create deployment web --image=nginx --replicas=3'],
     writes: [command],
   })
-  expect(columns.join('\n')).toContain(events)
+  expect(cards.join('\n')).toContain(events)
 })
 
 it.each([undefined, null, {}, { part: true }, { deployment: 'shop' }])(

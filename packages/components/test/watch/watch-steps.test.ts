@@ -1,6 +1,5 @@
 // @module-tag slow
 /** How a watch divides its commands into steps, and what it keeps out of them. */
-import type { CommandWatchChart } from '#scenes/frames'
 import type { Scene } from '#scenes/input'
 import { describe, expect, it } from 'vitest'
 import { readMessages } from '#client/catalogs'
@@ -10,7 +9,7 @@ import { drawPortraitScene, drawScene } from '../../src/draw-scene.ts'
 import { getTagInput } from '../../src/scene-tags.ts'
 import scene from '../../src/watch/etcd-watch.ts'
 import { drawInEnglish } from '../chart-timing.ts'
-import { getWatchCaptions, listCharts, playColumns } from './play-watch-steps.ts'
+import { getWatchCaptions, listCharts, playCards } from './play-watch-steps.ts'
 import { listTexts } from './watch-texts.ts'
 
 const SETS = { name: 'sets', resource: 'replicasets' }
@@ -37,7 +36,7 @@ describe('a rolling update', () => {
   it('gives each change of size a step, and status updates the rest', async () => {
     const charts = await listCharts({ watchers: [SETS], setup: [createDeployment(2)], writes: [SET_IMAGE] })
 
-    expect(charts.flatMap(({ columns, current }) => columns[current.first]!.changes)).toEqual([
+    expect(charts.flatMap(({ columns, current }) => cards[current.first]!.changes)).toEqual([
       { subject: 'Deployment tea', change: 'image: nginx:1.28' },
       { subject: 'new ReplicaSet', change: 'replicas: 1' },
       { subject: 'new ReplicaSet', change: 'Ready: 0 → 1' },
@@ -67,7 +66,7 @@ describe('a rolling update', () => {
         const patch = JSON.stringify({ spec: { strategy: { rollingUpdate: { maxSurge, maxUnavailable } } } })
         const setup = [createDeployment(replicas), `kubectl patch deployment tea -p '${patch}'`]
 
-        expect((await playColumns({ watchers, setup, writes: [SET_IMAGE] })).join()).toMatch(
+        expect((await playCards({ watchers, setup, writes: [SET_IMAGE] })).join()).toMatch(
           /old ReplicaSet: replicas: \d → 0/,
         )
       },
@@ -76,9 +75,9 @@ describe('a rolling update', () => {
 
   it('numbers the ReplicaSets if an undo swaps old and new', async () => {
     const writes = [SET_IMAGE, 'kubectl rollout undo deployment/tea']
-    const columns = await playColumns({ watchers: [SETS], setup: [createDeployment(1)], writes })
+    const cards = await playCards({ watchers: [SETS], setup: [createDeployment(1)], writes })
 
-    expect(columns.join()).toMatch(/tea v1: replicas: 1 → 0.*tea v2: replicas: 1 → 0/)
+    expect(cards.join()).toMatch(/tea v1: replicas: 1 → 0.*tea v2: replicas: 1 → 0/)
   })
 })
 
@@ -100,14 +99,6 @@ it.each([
   const props = { watchers, setup: [createDeployment(3)], writes: [command], captions: ['First'] }
 
   expect(await listCharts(getTagInput('EtcdWatch', props))).toHaveLength(count)
-})
-
-it.each([
-  ['services', 'kubectl create service clusterip a --tcp=80', '/registry/services/specs/default/a'],
-  ['nodes', 'kubectl cordon node-3', '/registry/minions/node-3'],
-])('shows the key of one of the %s in the talk’s controls', async (_, command, key) => {
-  const [, chart] = await listCharts<CommandWatchChart>({ continues: true, writes: [command] })
-  expect(chart!.etcdKey).toBe(key)
 })
 
 it.each(['en', 'fr'])('keeps the reason for DELETED beside a long name (%s)', async language => {
@@ -141,34 +132,22 @@ it.each([
   ['deployments', 'kubectl rollout restart deployment/tea', 'restartedAt'],
 ])('shortens a long change to %s', async (resource, command, change) => {
   const setup = [createDeployment(2), 'kubectl expose deployment tea --port=80']
-  expect((await playColumns({ resource, watchers: [PODS], setup, writes: [command] })).join()).toContain(
+  expect((await playCards({ resource, watchers: [PODS], setup, writes: [command] })).join()).toContain(
     `: ${change} |`,
   )
 })
 
 it.each([
   ['kubectl delete pod B', 'Terminating'],
-  ['kubectl scale deployment web --replicas=2', 'replicas: 2'],
+  ['kubectl scale deployment web --replicas=2', 'replicas: 1 → 2'],
 ])('has the state on etcd’s card after %s, in French and on a phone', async (command, state) => {
   const frames = await prepareAndPlay(scene, { continues: true, writes: [command] })
   const french = createTranslator('fr', readMessages('fr'))
 
   for (const drawings of [drawScene(frames, french), drawPortraitScene(frames, french).drawings]) {
-    const cards = drawings.flatMap(({ parts }) => parts).filter(({ id }) => /^etcd\/\d/.test(id))
+    const cards = drawings.flatMap(({ parts }) => parts).filter(({ id }) => id.startsWith('card/'))
     expect(cards.flatMap(listTexts).map(({ text }) => text)).toContain(state)
   }
-})
-
-it('leaves a gap between an event’s type and its revision', async () => {
-  const input = { continues: true, writes: ['kubectl set image deployment/web nginx=nginx:1.28'] }
-  const drawings = drawInEnglish(await prepareAndPlay(scene, input))
-  const titles = drawings.flatMap(({ parts, lines }) => [...parts, ...lines]).map(listTexts)
-  const gaps = titles.flatMap(([type, revision]) =>
-    revision?.text.startsWith('rv ') ? revision.left - type!.right : [],
-  )
-
-  expect(gaps.length).toBeGreaterThan(0)
-  expect(Math.min(...gaps)).toBeGreaterThan(5)
 })
 
 describe('a write without a revision', () => {
@@ -185,14 +164,14 @@ describe('a write without a revision', () => {
   }
 
   it.each([
-    ['! kubectl replace -f stale.yaml', 'kubectl update | 409 Conflict: has been modified'],
+    ['! kubectl replace -f stale.yaml', 'kubectl | 409 Conflict: has been modified'],
     ['! kubectl label configmap tea a=2', '- | kubectl: already has a value'],
     ['kubectl label configmap tea a=1 --overwrite', '- | kubectl: no change'],
-    ['kubectl patch configmap tea -p {}', 'kubectl patch | configmaps/tea: no change'],
+    ['kubectl patch configmap tea -p {}', 'kubectl | configmaps/tea: no change'],
   ])('is one step with no event: %s', async (command, result) => {
     const writes = ['kubectl label configmap tea a=1', command]
 
-    expect((await playColumns({ ...input, writes })).slice(1)).toEqual([`${result} | -`])
+    expect((await playCards({ ...input, writes })).slice(1)).toEqual([`${result} | -`])
     expect(await listCharts({ ...input, writes })).toHaveLength(3)
   })
 
@@ -212,7 +191,7 @@ describe('a write without a revision', () => {
     const spec = 'spec: { minAvailable: 1, selector: { matchLabels: { app: tea } } }'
     const files = { 'a.yaml': `{ apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: { name: a }, ${spec} }` }
     const setup = [createDeployment(1), 'kubectl apply -f a.yaml']
-    const play = (write: string) => playColumns({ resource: 'nodes', watchers: [PODS], files, setup, writes: [write] })
+    const play = (write: string) => playCards({ resource: 'nodes', watchers: [PODS], files, setup, writes: [write] })
 
     const unmarked = await play('kubectl drain node-2')
     expect(unmarked).toHaveLength(3)
@@ -230,25 +209,25 @@ describe('a write without a revision', () => {
     const files = { 'a.yaml': `{ apiVersion: v1, kind: Pod, metadata: { name: a }, ${spec} }` }
     const setup = ['kubectl create quota small --hard=pods=1', 'kubectl run a --image=nginx']
 
-    const [step] = await playColumns({ watchers: [PODS], files, setup, writes: [command] })
+    const [step] = await playCards({ watchers: [PODS], files, setup, writes: [command] })
     expect(step).toContain(error)
     expect(step).not.toContain('private')
   })
 
   it('is the only step of a refused Service, although the API server allocates an address first', async () => {
     const create = 'kubectl create service clusterip shop --tcp=80'
-    const columns = await playColumns({
+    const cards = await playCards({
       watchers: [{ name: 'dns', resource: 'services' }],
       setup: [create],
       writes: [`! ${create}`],
     })
-    expect(columns).toEqual([expect.stringContaining('409 AlreadyExists')])
+    expect(cards).toEqual([expect.stringContaining('409 AlreadyExists')])
   })
 
   it('follows the revisions of a command that fails halfway', async () => {
-    const columns = await playColumns({ ...input, writes: ['! kubectl create -f two.yaml'] })
-    expect(columns).toEqual([
-      'kubectl create | ConfigMap new: created | ADDED',
+    const cards = await playCards({ ...input, writes: ['! kubectl create -f two.yaml'] })
+    expect(cards).toEqual([
+      'kubectl | ConfigMap new: created | ADDED',
       expect.stringContaining('409 AlreadyExists'),
     ])
   })
@@ -257,26 +236,28 @@ describe('a write without a revision', () => {
 describe('the talk’s controls', () => {
   it('start B in the cluster of the talk’s fifth step', async () => {
     const talk = playScene(scene)[4]!.chart!
-    const [start, ...others] = await listCharts<CommandWatchChart>({ continues: true, writes: [] })
-    const earlier = start!.history.slice(0, -1).map(({ lastRevision }) => lastRevision)
+    const [start, ...others] = await listCharts({ continues: true, writes: [] })
+    const earlier = start!.cards.flatMap(({ revisions, isNew }) => (isNew ? [] : revisions))
 
     expect(talk).toMatchObject({ pod: 'B', cache: earlier.map(revision => ({ revision })) })
-    expect(start!.history.map(({ label }) => label)).toEqual(['pod/B', 'pod/B', 'pod/B'])
+    expect(start!.cards.map(({ subject }) => subject)).toEqual(['pod B', 'pod B', 'pod B'])
     expect([start!.command, others]).toEqual(['', []])
   })
 
   it('take B as a name, more than six writes, and writes that fail', async () => {
     const labels = Array.from({ length: 6 }, (_, index) => `kubectl label pod B a${index}=b`)
-    const charts = await listCharts<CommandWatchChart>({
+    const charts = await listCharts({
       continues: true,
       writes: [...labels, 'kubectl delete pod x', 'etcdctl get a'],
     })
 
-    expect(charts[0]!.request).toMatchObject({ senders: [{ name: 'kubelet on node-2' }], text: 'pod/B: Ready' })
-    expect(charts.slice(-3).map(({ request, noRevision }) => noRevision?.text ?? request.text)).toEqual([
-      'labels.a5: b',
-      '404 NotFound · pods "x" not found',
-      'only kubectl is supported, not etcdctl',
+    const cards = charts.map(chart => chart.cards.at(-1)!)
+
+    expect(cards[0]).toMatchObject({ subject: 'pod B', writer: { name: 'kubelet', panel: 3 } })
+    expect(cards.slice(-3).map(({ subject, details }) => `${subject}: ${details[0]}`)).toEqual([
+      'pod B: label a5=b',
+      '404 NotFound: not found',
+      'kubectl: only kubectl is supported, not etcdctl',
     ])
   })
 
@@ -315,7 +296,7 @@ describe('the frames and errors', () => {
     const container = `{ name: nginx, ${field.startsWith('image') ? '' : 'image: nginx:1.27, '}${field} }`
     const template = `{ metadata: { labels: { app: tea } }, spec: { containers: [${container}] } }`
     const spec = `{ selector: { matchLabels: { app: tea } }, template: ${template} }`
-    const columns = await playColumns({
+    const cards = await playCards({
       watchers: [SETS],
       files: {
         'next.yaml': `{ apiVersion: apps/v1, kind: Deployment, metadata: { name: tea, labels: { app: tea } }, spec: ${spec} }`,
@@ -324,7 +305,7 @@ describe('the frames and errors', () => {
       writes: ['kubectl replace -f next.yaml'],
     })
 
-    expect(columns[0]).toBe(`kubectl update | Deployment tea: ${change} | -`)
+    expect(cards[0]).toBe(`kubectl | Deployment tea: ${change} | -`)
   })
 
   /** With and without `! `. */

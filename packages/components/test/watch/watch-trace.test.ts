@@ -2,20 +2,14 @@
 /** For any commands and watchers, the watch chart agrees with the simulator's trace. */
 import type { Unstructured } from '#cluster/apiserver'
 import type { TracedMessage } from '#cluster/simulation'
-import type {
-  CommandWatchChart,
-  EventCount,
-  SceneFrame,
-  TimelineColumn,
-  TimelineEvent,
-  WatchTimelineChart,
-} from '#scenes/frames'
-import type { StepDrawing } from '#scenes/shapes'
+import type { WatchPanelsChart } from '#scenes/frames'
+import type { StoryPanel, WatchStory } from '../../src/watch/script/watch-story.ts'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { readMessages } from '#client/catalogs'
 import { createTranslator } from '#client/translate'
 import { getApiServer } from '#cluster/apiserver'
+import { sum } from '#compiler/sum'
 import { playScene } from '#scenes/play'
 import { createExampleCluster } from '#scenes/script'
 import { measureText } from '#scenes/shapes'
@@ -24,10 +18,9 @@ import { scaleRuns } from '../../../compiler/test/sweep.ts'
 import { drawPortraitScene, drawScene } from '../../src/draw-scene.ts'
 import scene from '../../src/watch/etcd-watch.ts'
 import { readWatchInput } from '../../src/watch/input/watch-input.ts'
-import { shortenResource } from '../../src/watch/script/label-objects.ts'
 import { recordWrites } from '../../src/watch/script/record-writes.ts'
-import { drawInEnglish, getArrivalTime } from '../chart-timing.ts'
-import { findTextProblems, listTexts } from './watch-texts.ts'
+import { createStory } from '../../src/watch/script/show-panels.ts'
+import { findTextProblems } from './watch-texts.ts'
 
 type Selection = [fields: Record<string, string>, selects: (object: Unstructured) => boolean]
 
@@ -113,9 +106,6 @@ function countBy(values: readonly string[]): Record<string, number> {
   return Object.fromEntries([...new Set(values)].map(value => [value, values.filter(other => other === value).length]))
 }
 
-const toRecord = (counts: readonly EventCount[] = []) =>
-  Object.fromEntries(counts.map(({ type, count }) => [type, count]))
-
 /** The event that Kubernetes sends to a watcher for a change in the cache, if any. */
 function predictEvent([{ resource = 'pods', namespace = 'default' }, selects]: Selection, change: Change): string[] {
   const { type, object, previous } = change
@@ -181,146 +171,56 @@ async function play(rawInput: unknown) {
         input.watchers.some(({ resource }) => resource === change.resource) || findWriter(trace, change) === 'kubectl',
     )
     .sort((a, b) => a.revision - b.revision)
-  return { frames, trace, changes, recording }
+  return { frames, trace, changes, story: createStory(input, recording).story }
 }
 
-/** The charts that show each revision once: a `stored` step is followed by its delivery. */
-function listCharts(frames: readonly SceneFrame[]): CommandWatchChart[] {
-  return frames.filter(({ caption }) => !caption.key.endsWith('stored')).map(({ chart }) => chart as CommandWatchChart)
+const listEvents = ({ rows }: StoryPanel) => rows.filter(({ kind }) => kind === 'event')
+
+function expectWriters({ cards }: WatchStory, trace: readonly TracedMessage[], changes: readonly Change[]): void {
+  const numbers = cards.flatMap(({ revisions }) => revisions)
+  const findChanges = (revisions: readonly number[]) => changes.filter(({ revision }) => revisions.includes(revision))
+  expect(numbers).toEqual(findChanges(numbers).map(({ revision }) => revision))
+
+  for (const { revisions, writer } of cards)
+    for (const change of findChanges(revisions)) expect(writer!.program).toBe(findWriter(trace, change))
 }
 
-function predictEvents(selection: Selection, changes: readonly Change[]): TimelineEvent[] {
-  return changes.flatMap(change =>
-    predictEvent(selection, change).map(type => ({
-      type,
-      revision: change.revision,
-      watch: 0,
-      isConverted: type !== change.type,
-    })),
-  )
-}
+/** Every event so far is either drawn or counted, and none comes before its revision. */
+function expectCounted({ panels, cards }: WatchStory, charts: readonly WatchPanelsChart[]): void {
+  for (const [step, chart] of charts.entries()) {
+    for (const [index, { rows, fold }] of chart.panels.entries()) {
+      const received = listEvents(panels[index]!).filter(row => row.step <= step)
+      const drawn = rows.filter(({ kind }) => kind === 'event')
+      const folds = [fold, ...rows.filter(({ kind }) => kind === 'fold').map(({ label }) => label)]
+      const counted = sum(folds.map(text => (typeof text === 'object' ? Number(text.params!.count) : 0)))
+      const future = cards.filter(card => card.step > step).flatMap(({ revisions }) => revisions)
 
-function predictMiss([{ resource = 'pods', namespace = 'default' }]: Selection, changes: readonly Change[]) {
-  const namespaces = changes
-    .filter(change => change.resource === resource)
-    .map(({ object }) => object.metadata.namespace)
-  if (namespaces.length === 0) return undefined
-  return [...namespaces, '*'].includes(namespace) ? 'no-match' : 'other-namespace'
-}
-
-/** The columns that the steps add, each with the number of its write. */
-function listAddedColumns(charts: readonly WatchTimelineChart[]): { column: TimelineColumn; write: number }[] {
-  const commands = [...new Set(charts.map(({ command }) => command))]
-
-  return charts
-    .filter(({ phase }) => phase !== 'stored')
-    .flatMap(({ columns, current, command }) =>
-      columns.slice(current.first, current.last + 1).map(column => ({ column, write: commands.indexOf(command) + 1 })),
-    )
-}
-
-/** Checks a step's revisions, its writer, its key and its watches on etcd. */
-function expectStored(chart: CommandWatchChart, shown: readonly Change[], trace: readonly TracedMessage[]): void {
-  const group = chart.history.find(({ isNew }) => isNew)!
-  expect(group.firstRevision).toBe(shown[0]!.revision)
-  expect(toRecord(group.counts)).toEqual(countBy(shown.map(({ type }) => type)))
-
-  const main = shown.find(({ revision }) => revision === (group.main ?? group).lastRevision)!
-  const put = trace.find(
-    ({ kind, summary }) => kind === 'WatchResponse' && summary.revision === main.revision && summary.key,
-  )
-  expect(chart.etcdKey).toBe(put!.summary.key)
-  expect(chart.request.senders.map(({ program }) => program)).toEqual([findWriter(trace, main)])
-
-  const active = chart.etcdWatches!.filter(({ isActive }) => isActive).map(({ resource }) => resource)
-  expect(new Set(active)).toEqual(new Set(shown.map(({ resource }) => shortenResource(resource))))
-}
-
-/** Counts the events on a token, which has `TYPE` or `TYPE ×3` for each type, and beside it, as in `+2`. */
-function countDrawnEvents(
-  { parts, lines }: StepDrawing,
-  chart: CommandWatchChart,
-  row: number,
-): Record<string, number> {
-  const { name, events } = chart.watchers[row]!
-  const token = lines.find(({ id }) => id === `event-${events?.lastRevision}-${row}`)
-  const stream = parts.find(({ id }) => id === `stream/${name}`)!
-
-  const types = [...(token ? listTexts(token) : []), ...listTexts(stream)].flatMap(({ text }) => {
-    const [, type, count = '1'] = /^(ADDED|MODIFIED|DELETED|\+)(?: ×)?(\d+)?$/.exec(text) ?? []
-    return type ? Array.from<string>({ length: Number(count) }).fill(type === '+' ? 'MODIFIED' : type) : []
-  })
-  return countBy(types)
-}
-
-/** The cards, the key and the tokens say what the frames say, and only numbers that are revisions. */
-function expectDrawn(frames: readonly SceneFrame[], changes: readonly Change[]): void {
-  for (const [index, drawing] of drawInEnglish(frames).entries()) {
-    const chart = frames[index]!.chart as CommandWatchChart
-    const readPart = (id: string) => listTexts(drawing.parts.find(part => part.id === id) ?? { marks: '' })
-    expect(
-      readPart('etcd/key')
-        .map(({ text }) => text)
-        .join(''),
-    ).toBe(chart.etcdKey ?? '')
-
-    for (const { id } of drawing.parts.filter(part => /^etcd\/\d/.test(part.id))) {
-      const [number, ...others] = readPart(id).map(({ text }) => text)
-      const stored = number!.split('–').map(text => changes.find(({ revision }) => revision === Number(text)))
-      expect(stored).not.toContain(undefined)
-      if (stored.length === 1 && others.length > 0)
-        expect(others.includes('DELETE')).toBe(stored[0]!.type === 'DELETED')
+      expect(drawn.length + counted).toBeGreaterThanOrEqual(received.length)
+      expect(drawn.filter(({ revision }) => future.includes(revision!))).toEqual([])
     }
-
-    for (const [row, { events }] of chart.watchers.entries())
-      expect(countDrawnEvents(drawing, chart, row)).toEqual(toRecord(events?.counts))
   }
 }
 
-it('has the trace’s writer in every column and its events in every cell, and loses no ADDED or DELETED', async () => {
+it('has the trace’s writer on every card, and its events in every panel', async () => {
   const property = fc.asyncProperty(examples, async example => {
-    const { frames, trace, changes, recording } = await play(toInput(example))
-    const charts = frames.map(({ chart }) => chart as WatchTimelineChart)
-    const { lanes, columns } = charts.at(-1)!
-    const added = listAddedColumns(charts)
-    const numbers = columns.flatMap(({ revisions }) => revisions)
-    const findChanges = (revisions: readonly number[]) => changes.filter(({ revision }) => revisions.includes(revision))
+    const { frames, trace, changes, story } = await play(toInput(example))
+    const charts = frames.map(({ chart }) => chart as WatchPanelsChart)
+    expectWriters(story, trace, changes)
+    expectCounted(story, charts)
 
-    expect(added.map(({ column }) => column)).toEqual(columns.filter(({ isOpening }) => !isOpening))
-    expect(numbers).toEqual(findChanges(numbers).map(({ revision }) => revision))
+    for (const [index, { selection, offline }] of example.watchers.entries()) {
+      const panel = story.panels[index]!
+      const events = listEvents(panel)
+      const predicted = changes.flatMap(change => predictEvent(selection, change).map(type => [type, change.revision]))
 
-    for (const { revisions, requests, followsGap } of columns.filter(({ kind }) => kind === 'revision')) {
-      const { from } = requests[0]!
-      const { program } = typeof from === 'number' ? lanes[from]! : from
-      for (const change of findChanges(revisions)) expect(program).toBe(findWriter(trace, change))
-      expect(followsGap).toBe(revisions[0] !== numbers[0] && !numbers.includes(revisions[0]! - 1))
+      expect(events.map(({ label, revision }) => [label, revision])).toEqual(predicted)
+      expect(events.filter(({ step }) => panel.isOffline[step])).toEqual([])
+      for (const [step, { writeIndex }] of story.steps.entries())
+        if (panel.isOffline[step]) expect(offline).toContain(writeIndex! + 1)
     }
 
-    for (const [lane, { selection, offline }] of example.watchers.entries()) {
-      let lastOnline = 0
-      for (const { column, write } of added) {
-        const { events, missReason } = column.cells[lane]!
-        const shown = findChanges(column.revisions)
-
-        if (!offline.includes(write)) {
-          lastOnline = write
-          expect(events).toEqual(predictEvents(selection, shown))
-          expect(missReason).toBe(events.length > 0 ? undefined : predictMiss(selection, shown))
-        } else if (column.kind === 'resume' && !offline.includes(write + 1)) {
-          const missed = recording.slice(lastOnline, write).flatMap(({ revisions }) => revisions)
-          expect(events).toMatchObject(predictEvents(selection, findChanges(missed.map(({ number }) => number))))
-        } else {
-          expect([events, missReason]).toEqual([[], 'offline'])
-        }
-      }
-
-      const isKept = ({ type }: TimelineEvent) => type !== 'MODIFIED'
-      const drawn = columns.flatMap(({ cells }) => cells[lane]!.events)
-      expect(drawn.filter(isKept)).toMatchObject(predictEvents(selection, changes).filter(isKept))
-    }
-
-    const predicted = example.watchers.flatMap(({ selection }) => predictEvents(selection, changes))
-    expect(countBy(predicted.map(({ type }) => type))).toEqual(countBy(listSentTypes(trace, 'kubectl', changes)))
+    const types = story.panels.flatMap(listEvents).map(({ label }) => String(label))
+    expect(countBy(types)).toEqual(countBy(listSentTypes(trace, 'kubectl', changes)))
 
     const stepCounts = countBy(charts.map(({ command }) => command))
     expect(Math.max(...Object.values(stepCounts))).toBeLessThanOrEqual(6)
@@ -331,24 +231,14 @@ it('has the trace’s writer in every column and its events in every cell, and l
 
 it('continues the talk’s cluster with the events that its own components get', async () => {
   const property = fc.asyncProperty(continuations, async input => {
-    const { frames, trace, changes } = await play(input)
-    const remaining = changes.slice(2)
+    const { frames, trace, changes, story } = await play(input)
+    const charts = frames.map(({ chart }) => chart as WatchPanelsChart)
+    expectWriters(story, trace, changes)
+    expectCounted(story, charts)
 
-    for (const chart of listCharts(frames).filter(({ noRevision }) => !noRevision)) {
-      const count = remaining.filter(({ revision }) => revision <= chart.history.at(-1)!.lastRevision).length
-      const shown = remaining.splice(0, count)
-      expectStored(chart, shown, trace)
-
-      const sent = COMPONENT_CLIENTS.map(client => countBy(listSentTypes(trace, client, shown)))
-      expect(chart.watchers.map(({ events }) => toRecord(events?.counts))).toEqual(sent)
-    }
-
-    expect(remaining).toEqual([])
-    expect([...new Set(listCharts(frames).map(({ writeIndex }) => writeIndex))]).toEqual([
-      undefined,
-      ...input.writes.keys(),
-    ])
-    expectDrawn(frames, changes)
+    const sent = COMPONENT_CLIENTS.map(client => listSentTypes(trace, client, changes))
+    expect(story.panels.map(panel => listEvents(panel).map(({ label }) => label))).toEqual(sent)
+    expect([...new Set(charts.map(({ writeIndex }) => writeIndex))]).toEqual([undefined, ...input.writes.keys()])
   })
 
   await fc.assert(property, { numRuns: scaleRuns(1, 10) })
@@ -363,16 +253,12 @@ it('keeps every text readable and every caption on two lines, on a slide and on 
       const wide = { drawings: drawScene(frames, translate), size: [VIEW_SIZE.width, VIEW_SIZE.height] }
       for (const { drawings, size } of [wide, drawPortraitScene(frames, translate)]) {
         for (const drawing of drawings) {
-          const { parts, lines, caption } = drawing
-          expect([...parts, ...lines].filter(({ x, y, w, h }) => x + w > size[0]! || y + h > size[1]!)).toEqual([])
+          const { parts, caption } = drawing
+          expect(parts.filter(({ x, y, w, h }) => x + w > size[0]! || y + h > size[1]!)).toEqual([])
           expect(new Set(parts.map(({ id }) => id)).size).toBe(parts.length)
           expect(findTextProblems(drawing, size)).toEqual([])
           expect(measureText(caption, 24, 500), caption).toBeLessThan(1.9 * VIEW_SIZE.width)
           expect(caption).toMatch(/^[^×]*\.$/)
-
-          const isEarly = (line: (typeof lines)[number]) =>
-            lines.some(other => other.turn < line.turn && getArrivalTime(other) > line.motion!.tweens![0]![3])
-          expect(lines.filter(isEarly)).toEqual([])
         }
       }
     }

@@ -33,6 +33,7 @@ const NAME_STYLE = { size: 20, weight: 700 }
 const TEXT_STYLE = { size: MIN_SIZE }
 /** Of a title's line, what long selectors leave to the name. */
 const MIN_NAME_SHARE = 0.3
+const RE_TRAILING_WORDS = /\D+$/
 const RE_FAILURE = /^(?:Init:)?(?:\w*(?:Err|BackOff|Failed|Invalid)\w*|OOMKilled|Evicted|NotReady)$/
 
 const showsHeaders = ({ headers }: Panel, { table }: PanelLayout) => headers.length > 0 && !table.isStacked
@@ -50,6 +51,14 @@ export function layOutRows(panel: Panel, layout: PanelLayout): RowLayout[] {
   })
 }
 
+/** `… 4 more`, or `… 4` if the title would be cut. */
+function fitFold({ name, watches, fold }: Panel, width: number, isTall: boolean): string | undefined {
+  const others = measureLabel(name, { ...NAME_STYLE, size: MIN_SIZE }) + (isTall ? 0 : measureLabel(watches, TEXT_STYLE))
+  const fits = others + measureLabel(fold ?? '', TEXT_STYLE) + 2 * COLUMN_GAP <= width
+
+  return fits ? fold : fold?.replace(RE_TRAILING_WORDS, '')
+}
+
 /** The watches are at the right, or below the name. Without headers, the count of folded rows is there too. */
 function drawTitle(canvas: ChartCanvas, panel: Panel, layout: PanelLayout): Shape[] {
   const { box, titleHeight } = layout
@@ -58,7 +67,7 @@ function drawTitle(canvas: ChartCanvas, panel: Panel, layout: PanelLayout): Shap
   const baseline = getBaseline({ ...box, h: TITLE_HEIGHT })
   const isTall = titleHeight > TITLE_HEIGHT
 
-  const fold = showsHeaders(panel, layout) ? undefined : panel.fold
+  const fold = showsHeaders(panel, layout) ? undefined : fitFold(panel, box.w - 2 * INDENT, isTall)
   const foldWidth = fold ? measureLabel(fold, TEXT_STYLE) + COLUMN_GAP : 0
   const width = box.w - 2 * INDENT - foldWidth
   const fullWatches = canvas.t('watch', { subject: panel.watches })

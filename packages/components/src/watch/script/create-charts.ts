@@ -11,7 +11,7 @@ type PanelSize = Pick<WatchPanel, 'headers' | 'titleLines' | 'rowLines'>
 type StepRow = StoryRow & { id: string }
 
 /** More rows are a wall of text. */
-const MAX_ROW_LINES = 9
+const MAX_ROW_LINES = 8
 /** With fewer lines, a note stays beside its row, and folds take no lines of their own. */
 const MIN_LINES = { note: 4, folds: 7 }
 const MAX_PANELS_WITH_HEADERS = 2

@@ -137,6 +137,9 @@ function listCommandRows(turn: Turn): StoryRow[] {
   if (received.length > 0 || restart.length > 0 || !context.write.command) return rows
 
   const lastStep = steps.findLastIndex(step => step.context === context)
+  // An action doesn't wait for its effects if a `sleep` follows.
+  if (context.write.action && context.write.action.verb !== 'sleep' && steps[lastStep + 1]?.context.write.action?.verb === 'sleep') return rows
+
   return [...rows, createSilence(lastStep, shortenCommand(context.write.command))]
 }
 

@@ -18,7 +18,7 @@ describe('watchers', () => {
     expect(cards).toEqual(['2: stock1 = 10', '3: stock2 = 20', '4: stock1 deleted'])
     expect(cells).toEqual([
       ['PUT 2', 'PUT 2'],
-      ['no-match', 'PUT 3'],
+      ['silence', 'PUT 3'],
       ['DELETE 4', 'DELETE 4'],
     ])
     expect(captions[1]).toBe('Revision 3 sets stock2. B is notified: its prefix matches. A watches another key.')
@@ -46,7 +46,7 @@ describe('watchers', () => {
       { name: 'A', key: 'b', offline: [2] },
     ]
     const { cells } = await playEtcdWatch({ watchers, writes: ['a', 'b', 'c'].map(key => `etcdctl put ${key} 1`) })
-    expect(cells).toEqual([['PUT 2'], ['offline'], ['PUT 3'], ['no-match']])
+    expect(cells).toEqual([['PUT 2'], ['missed'], ['PUT 3'], ['silence']])
   })
 })
 

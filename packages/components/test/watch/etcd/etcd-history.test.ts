@@ -60,14 +60,14 @@ function createWrites(plan: readonly [string, string][]): Write[] {
   })
 }
 
-/** A lane's cells, for a possible resume before each write and after the last, and for each write. */
-function predictLane(watcher: EtcdWatcherInput, writes: readonly Write[]): { cell: string; hasColumn: boolean }[] {
+/** A panel's rows, for a possible resume before each write and after the last, and for each write. */
+function predictPanel(watcher: EtcdWatcherInput, writes: readonly Write[]): { cell: string; hasStep: boolean }[] {
   const { key, prefix = '', fromRevision, offline = [] } = watcher
   const isMatch = (kv: KeyValue) => (key ? kv.key === key : kv.key.startsWith(prefix))
   let next = fromRevision ?? 2
   let isCanceled = false
   const isOffline = (write: number) => isCanceled || offline.includes(write)
-  const getMissReason = () => (isCanceled ? 'canceled' : 'offline')
+  const getMissReason = () => (isCanceled ? '' : 'missed')
 
   function takeEvents(writeCount: number): string {
     const history = writes.slice(0, writeCount).flatMap(({ changes }) => changes)
@@ -76,25 +76,24 @@ function predictLane(watcher: EtcdWatcherInput, writes: readonly Write[]): { cel
     return events.map(kv => `${kv.version > 0 ? 'PUT' : 'DELETE'} ${kv.modRevision}`).join(', ')
   }
 
-  function predictResume(done: number): { cell: string; hasColumn: boolean } {
-    if (done > 0 && !isOffline(done)) return { cell: '', hasColumn: false }
-    if (isOffline(done + 1)) return { cell: getMissReason(), hasColumn: false }
+  function predictResume(done: number): { cell: string; hasStep: boolean } {
+    if (done > 0 && !isOffline(done)) return { cell: '', hasStep: false }
+    if (isOffline(done + 1)) return { cell: '', hasStep: false }
 
     isCanceled = next < (writes[done - 1]?.compactRevision ?? 0)
-    const cell = isCanceled ? 'etcdserver: mvcc: required revision has been compacted' : takeEvents(done)
-    return { cell, hasColumn: done > 0 || fromRevision !== undefined }
+    const cell = isCanceled ? 'compacted' : takeEvents(done)
+    return { cell, hasStep: done > 0 || fromRevision !== undefined }
   }
 
   const first = predictResume(0)
-  const rest = writes.flatMap(({ changes }, index) => {
-    const isMiss = changes.length > 0 && !changes.some(isMatch)
-    const cell = isOffline(index + 1) ? getMissReason() : isMiss ? 'no-match' : takeEvents(index + 1)
-    return [{ cell, hasColumn: true }, predictResume(index + 1)]
+  const rest = writes.flatMap((_, index) => {
+    const cell = isOffline(index + 1) ? getMissReason() : takeEvents(index + 1) || 'silence'
+    return [{ cell, hasStep: true }, predictResume(index + 1)]
   })
   return [first, ...rest]
 }
 
-it('fills every cell from the store’s history', async () => {
+it('fills every panel from the store’s history', async () => {
   const plans = fc.array(fc.tuple(kindArbitrary, keyArbitrary), { minLength: WRITE_COUNT, maxLength: WRITE_COUNT })
   const watcherLists = fc.array(watcherArbitrary, { minLength: 1, maxLength: 4 })
 
@@ -104,10 +103,10 @@ it('fills every cell from the store’s history', async () => {
     const input = { watchers, setup: ['etcdctl lease grant 30'], writes: writes.map(({ text }) => text) }
     const { cells, captions } = await playEtcdWatch(input, list.length % 2 ? 'en' : 'fr')
 
-    const lanes = watchers.map(watcher => predictLane(watcher, writes))
-    const slots = lanes[0]!.map((_, index) => lanes.map(lane => lane[index]!))
-    const columns = slots.filter(slot => slot.some(({ hasColumn }) => hasColumn))
-    expect(cells).toEqual(columns.map(column => column.map(({ cell }) => cell)))
+    const panels = watchers.map(watcher => predictPanel(watcher, writes))
+    const slots = panels[0]!.map((_, index) => panels.map(panel => panel[index]!))
+    const steps = slots.filter(slot => slot.some(({ hasStep }) => hasStep))
+    expect(cells).toEqual(steps.map(step => step.map(({ cell }) => cell)))
     expect(captions.join(' ')).not.toMatch(/[{}]|undefined|scene\./)
   })
   await fc.assert(property, { numRuns: 100 })

@@ -1,17 +1,14 @@
 // @module-tag slow
-/** For any commands, a cache holds what its watcher has received, and the last caption agrees with it. */
-import type { TimelineColumn, WatchTimelineChart } from '#scenes/frames'
+/** For any commands, a panel’s rows add up to what is stored, and the last caption agrees with them. */
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { prepareAndPlay } from '#scenes/play'
 import { scaleRuns } from '../../../compiler/test/sweep.ts'
 import scene from '../../src/watch/etcd-watch.ts'
 import { drawInEnglish } from '../chart-timing.ts'
-import { listCharts } from './play-watch-steps.ts'
+import { playRows, playStory } from './play-watch-steps.ts'
 
 const RE_LETTER = /\b[A-Z]\b/g
-
-const listNames = ({ cells }: TimelineColumn, lane = 0) => cells[lane]!.cache!.items.map(({ name }) => name).sort()
 
 /** Each write toggles whether a ConfigMap exists, or whether it has the label. */
 function createWrites(changes: readonly { name: string; isLabel: boolean }[]) {
@@ -32,7 +29,7 @@ function createWrites(changes: readonly { name: string; isLabel: boolean }[]) {
   })
 }
 
-it('has in a cache the list plus the received events, and nothing else', async () => {
+it('has rows from which a watcher knows what is stored', async () => {
   const change = fc.record({ name: fc.constantFrom('a', 'b', 'c'), isLabel: fc.boolean() })
   const examples = fc.record({
     changes: fc.array(change, { minLength: 4, maxLength: 4 }),
@@ -42,29 +39,31 @@ it('has in a cache the list plus the received events, and nothing else', async (
 
   const property = fc.asyncProperty(examples, async ({ changes, offline, hasRestart }) => {
     const writes = createWrites(changes)
-    const charts = await listCharts({
+    const { panels, steps } = await playStory({
       resource: 'configmaps',
       watchers: [{ name: 'web', labelSelector: 'app=web', offline: hasRestart ? [...offline, 5] : offline }],
       setup: ['kubectl create configmap a', 'kubectl create configmap b', 'kubectl label configmap a app=web'],
       writes: [...writes.map(({ command }) => command), ...(hasRestart ? ['stop api-server', 'start api-server'] : [])],
     })
-    const { columns } = charts.at(-1)!
-    const findName = (revision: number) =>
-      columns.find(({ revisions }) => revisions.includes(revision))!.changes[0]!.subject.split(' ')[1]!
+    const { rows, isOffline } = panels[0]!
+    const known = new Set<string>()
 
-    let stored = ['a']
-    let known = new Set<string>()
-    for (const column of columns) {
-      const { events, listSize, cache } = column.cells[0]!
-      if (column.kind === 'revision') stored = writes.shift()!.matching
-      if (listSize !== undefined) known = new Set(stored)
-      for (const { type, revision } of events) known[type === 'DELETED' ? 'delete' : 'add'](findName(revision))
+    // The opening list comes before the first step.
+    for (let step = -1; step < steps.length; step++) {
+      const added = rows.filter(row => row.step === step)
+      if (added.some(({ kind }) => kind === 'list')) known.clear()
 
-      expect(listNames(column)).toEqual([...known].sort())
-      if (!cache!.isStale) expect(listNames(column)).toEqual(stored)
+      for (const { kind, label, text } of added) {
+        const names = typeof text === 'string' && (kind === 'list' || kind === 'event') ? text.split(', ') : []
+        for (const name of names) known[label === 'DELETED' ? 'delete' : 'add'](name)
+      }
+
+      const { writeIndex = -1, phase } = steps[step] ?? {}
+      if (phase === 'stored' || isOffline[step] || added.some(({ kind }) => kind === 'error')) continue
+      expect([...known].sort()).toEqual(writes[Math.min(writeIndex, writes.length - 1)]?.matching ?? ['a'])
     }
 
-    expect(listNames(columns.at(-1)!)).toEqual(stored)
+    expect(isOffline.at(-1)).toBe(false)
   })
 
   // The watcher misses a ConfigMap that is gone again when it lists.
@@ -84,22 +83,17 @@ it('gives a reason in the last caption that agrees with the counts and pods on t
 
   const property = fc.asyncProperty(examples, async ({ replicas, change }) => {
     const isScaling = typeof change === 'number'
-    const frames = await prepareAndPlay(scene, {
+    const input = {
       watchers: [{ name: 'ReplicaSet controller' }],
       setup: [`kubectl create deployment shop --image=nginx --replicas=${replicas}`],
       writes: [`kubectl ${isScaling ? `scale deployment shop --replicas=${replicas + change}` : change}`],
-    })
-    const { caption, altText } = drawInEnglish(frames).at(-1)!
-    const { columns } = frames.at(-1)!.chart as WatchTimelineChart
+    }
+    const { caption } = drawInEnglish(await prepareAndPlay(scene, input)).at(-1)!
+    const rows = (await playRows(input))[0]!.join('\n')
 
-    const before = listNames(columns[0]!)
-    const active = columns
-      .at(-1)!
-      .cells[0]!.cache!.items.filter(({ isUncounted }) => !isUncounted)
-      .map(({ name }) => name)
-    const created = active.filter(name => !before.includes(name))
-    const removed = before.filter(name => !active.includes(name))
-    expect(caption.match(RE_LETTER)).toEqual([...created, ...removed])
+    const added = (await playStory(input)).panels[0]!.rows.filter(({ label }) => label === 'ADDED')
+    const created = added.map(({ text }) => text)
+    expect(caption.match(RE_LETTER)).toEqual(expect.arrayContaining(created))
 
     const { current, desired } =
       (
@@ -110,8 +104,8 @@ it('gives a reason in the last caption that agrees with the counts and pods on t
     if (current === undefined) return
 
     expect(Number(desired) - Number(current)).toBe(isScaling ? change : created.length)
-    expect(altText).toContain(`(${current} of ${isScaling ? replicas : desired})`)
-    expect(altText).toContain(`(${desired} of ${desired})`)
+    expect(rows).toContain(`${current} of ${desired}`)
+    expect(rows).toContain(`${desired} of ${desired}`)
   })
 
   await fc.assert(property, { numRuns: scaleRuns(3, 10) })

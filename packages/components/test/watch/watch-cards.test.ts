@@ -1,48 +1,6 @@
-import type { StepDrawing } from '#scenes/shapes'
 import { expect, it } from 'vitest'
-import { readMessages } from '#client/catalogs'
-import { createTranslator } from '#client/translate'
-import { prepareAndPlay } from '#scenes/play'
-import { drawScene } from '../../src/draw-scene.ts'
-import scene from '../../src/watch/etcd-watch.ts'
 import { playEtcdWatch } from './etcd/play-etcd-watch.ts'
-import { getWatchCaptions, playColumns } from './play-watch-steps.ts'
-import { listTexts } from './watch-texts.ts'
-
-async function drawLastStep(input: object, language: 'en' | 'fr'): Promise<StepDrawing['parts']> {
-  const frames = await prepareAndPlay(scene, input)
-  return drawScene(frames, createTranslator(language, readMessages(language))).at(-1)!.parts
-}
-
-it.each(['en', 'fr'] as const)('keeps the delete on the last step of self-healing (%s)', async language => {
-  const input = {
-    watchers: [{ name: 'ReplicaSet controller' }],
-    setup: ['kubectl create deployment web --image=nginx'],
-    writes: ['kubectl delete pod -l app=web'],
-  }
-  const cards = (await drawLastStep(input, language)).filter(({ id }) => id.endsWith('/card'))
-
-  expect(cards).toHaveLength(6)
-  expect(cards[0]!.marks).toContain('Terminating')
-})
-
-it('fits five columns without a revision in French', async () => {
-  const input = { watchers: [{ name: 'A', key: 'a' }], writes: Array.from({ length: 5 }).fill('etcdctl get a') }
-
-  expect((await drawLastStep(input, 'fr')).filter(({ id }) => id.endsWith('/card'))).toHaveLength(5)
-})
-
-it('labels a watch that compaction has canceled, and keeps its lane dashed', async () => {
-  const input = {
-    watchers: [{ name: 'A', key: 'a', fromRevision: 2 }],
-    setup: ['etcdctl put a 1', 'etcdctl put a 2', 'etcdctl compact 3'],
-    writes: ['etcdctl put a 3'],
-  }
-  const parts = await drawLastStep(input, 'en')
-
-  expect(listTexts(parts.find(({ id }) => id === 'column/1/cell/0')!)).toMatchObject([{ text: 'canceled' }])
-  expect(parts.map(({ id }) => id)).toContain('lane/0/offline')
-})
+import { getWatchCaptions, playCards } from './play-watch-steps.ts'
 
 it('names the revision of an old value', async () => {
   const { cards } = await playEtcdWatch({ writes: ['etcdctl put a 1', 'etcdctl del a', 'etcdctl get a --rev=2'] })
@@ -51,7 +9,7 @@ it('names the revision of an old value', async () => {
 })
 
 it('lists the fields that fit on a card, and counts a batch of conditions', async () => {
-  const columns = await playColumns({
+  const cards = await playCards({
     watchers: [{ name: 'audit', resource: 'namespaces' }],
     setup: ['kubectl create ns mon'],
     writes: [
@@ -61,9 +19,9 @@ it('lists the fields that fit on a card, and counts a batch of conditions', asyn
     ],
   })
 
-  expect(columns[0]).toContain('label part-of=monitoring, label team=sre |')
-  expect(columns[1]).toContain('x, … |')
-  expect(columns.at(-2)).toContain('5 conditions')
+  expect(cards[0]).toContain('label part-of=monitoring, label team=sre |')
+  expect(cards[1]).toContain('x, … |')
+  expect(cards.at(-2)).toContain('5 conditions')
 })
 
 it.each(['kill 1', 'sh -c "kill -TERM 1"'])('says that %s is not modelled', async command => {
@@ -73,7 +31,7 @@ it.each(['kill 1', 'sh -c "kill -TERM 1"'])('says that %s is not modelled', asyn
     writes: [`kubectl exec a -- ${command}`],
   }
 
-  await expect(playColumns(input)).rejects.toThrow('writes[0]: not modelled: kill')
+  await expect(playCards(input)).rejects.toThrow('writes[0]: not modelled: kill')
 })
 
 it('says on the last step that a readiness probe fails', async () => {

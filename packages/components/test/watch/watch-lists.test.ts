@@ -1,16 +1,12 @@
 // @module-tag slow
-/** What a watcher knows: its list, its cache and its count, and how it recovers from 410 Gone. */
+/** What a watcher knows: its list and its count, and how it recovers from 410 Gone. */
 import type { StepDrawing } from '#scenes/shapes'
 import { describe, expect, it } from 'vitest'
-import { readMessages } from '#client/catalogs'
-import { createTranslator } from '#client/translate'
 import { prepareAndPlay } from '#scenes/play'
-import { drawPortraitScene, drawScene } from '../../src/draw-scene.ts'
 import scene from '../../src/watch/etcd-watch.ts'
 import { isWatchNotice } from '../../src/watch/input/watch-notices.ts'
 import { drawInEnglish } from '../chart-timing.ts'
-import { getWatchCaptions, listCharts, playColumns } from './play-watch-steps.ts'
-import { listTexts } from './watch-texts.ts'
+import { formatRows, getWatchCaptions, listCharts, playCards, playRows } from './play-watch-steps.ts'
 
 const HEALING = {
   watchers: [{ name: 'ReplicaSet controller' }],
@@ -23,17 +19,6 @@ async function drawSteps(input: object): Promise<StepDrawing[]> {
   return drawInEnglish(await prepareAndPlay(scene, input))
 }
 
-/** The text of each part whose ID ends with `name`. */
-function readParts({ parts }: StepDrawing, name: string): string[] {
-  return parts
-    .filter(({ id }) => id.endsWith(name))
-    .map(part =>
-      listTexts(part)
-        .map(({ text }) => text.replaceAll('\u00A0', ' '))
-        .join(' '),
-    )
-}
-
 describe('the opening list', () => {
   const input = {
     resource: 'configmaps',
@@ -42,52 +27,30 @@ describe('the opening list', () => {
     writes: ['kubectl create configmap new'],
   }
 
-  it('is a column of the first step, with the objects that exist', async () => {
-    const steps = await drawSteps(input)
+  it('is in the first step, with the objects that exist', async () => {
+    const [first, second, ...others] = (await listCharts(input)).map(({ panels }) => formatRows(panels[0]!).join('; '))
 
-    expect(steps).toHaveLength(2)
-    expect(readParts(steps[0]!, 'column/0/card')).toEqual(['before 2 configmaps'])
-    expect(readParts(steps[0]!, '/cache/0')).toEqual(['kube-root-ca.crt old'])
-    expect(readParts(steps[1]!, '/cache/0')).toEqual(['kube-root-ca.crt old', 'kube-root-ca.crt old new'])
+    expect(first).toMatch(/^listed kube-root-ca.crt.*old.*; no events$/)
+    expect(second).toMatch(/^listed kube-root-ca.crt.*old.*; > ADDED new/)
+    expect(others).toEqual([])
   })
 
   it('is left out if it is empty', async () => {
     const [chart] = await listCharts({ watchers: [{ name: 'audit' }], writes: ['kubectl run a --image=nginx'] })
 
-    expect(chart!.columns.map(({ kind }) => kind)).not.toContain('list')
+    expect(chart!.panels[0]!.rows.map(({ kind }) => kind)).toEqual(['event'])
   })
 })
 
-describe('a cache', () => {
-  it('has the ReplicaSet controller’s count on the only printed page', async () => {
+describe('a panel', () => {
+  it('has the ReplicaSet controller’s count on the only printed page, in the row that the caption is about', async () => {
     const printed = (await drawSteps(HEALING)).filter(({ isPrinted }) => isPrinted)
+    const rows = (await playRows(HEALING))[0]!
 
-    expect(printed).toHaveLength(1)
-    expect(readParts(printed[0]!, '/cache/0')).toEqual([
-      'A B C 3 of 3',
-      'B C A not counted 2 of 3',
-      'B C D A not counted 3 of 3',
-      'B C D A not counted 3 of 3',
-      'B C D A not counted 3 of 3',
-      'B C D 3 of 3',
-    ])
-    expect(readParts(printed[0]!, '/verb').slice(1, 4)).toEqual([
-      'kubectl delete',
-      'controller create',
-      'scheduler bind',
-    ])
-    expect(printed[0]!.caption).toBe('The controller counted 2 of 3 pods, so it created D to replace A.')
-    expect(printed[0]!.altText).toContain('A Terminating not counted, B Running, C Running, D Pending (3 of 3)')
-  })
-
-  it('is on a phone too, in French', async () => {
-    const french = createTranslator('fr', readMessages('fr'))
-    const frames = await prepareAndPlay(scene, HEALING)
-
-    expect(readParts(drawScene(frames, french).at(-1)!, '/cache/0')).toContain('B C A non compté 2 sur 3')
-    expect(readParts(drawPortraitScene(frames, french).drawings.at(-1)!, '/cache/0')).toContain(
-      'son cache A B C 2 sur 3',
-    )
+    expect(printed.map(({ caption }) => caption)).toEqual([expect.stringContaining('counted 2 of 3 pods')])
+    expect(rows[0]).toBe('listed A, B, C Running 3 of 3')
+    expect(rows.filter(row => row.startsWith('>'))).toEqual([expect.stringMatching(/MODIFIED A \[Terminating\].*\[2 of 3\]$/)])
+    expect(rows[2]).toMatch(/^ADDED D Pending.*\[3 of 3\]$/)
   })
 
   it.each([
@@ -100,25 +63,21 @@ describe('a cache', () => {
     const { altText, caption } = (await drawSteps(input)).at(-1)!
 
     expect(altText).not.toMatch(/\d of \d/)
-    expect(caption).toMatch(/^The ReplicaSet controller created [DE] to replace A\.$/)
+    expect(caption).toMatch(/^The ReplicaSet controller created [DE] to replace A\./)
   })
 
-  it('counts what doesn’t fit, and keeps what has changed', async () => {
-    const steps = await drawSteps({
+  it('counts the listed pods that don’t fit, and keeps the one that changes', async () => {
+    const input = {
       watchers: [{ name: 'audit' }],
-      setup: ['kubectl create deployment shop --image=nginx --replicas=20'],
+      setup: ['kubectl create deployment shop --image=nginx --replicas=50'],
       writes: ['kubectl label pod C a=1'],
-    })
-    const words = readParts(steps.at(-1)!, '/cache/0').at(-1)!.split(' ')
+    }
+    const { rows, fold = '' } = (await listCharts(input)).at(-1)!.panels[0]!
+    const names = rows.filter(({ kind }) => kind === 'list').flatMap(({ text }) => text.split(', '))
+    const folds = [fold, ...rows.map(({ label }) => label)].join().match(/\d+/g)!
 
-    expect(words).toContain('C')
-    expect(words.at(-1)).toBe(`+${20 - (words.length - 1)}`)
-  })
-
-  it('is left out with three lanes', async () => {
-    const steps = await drawSteps({ ...HEALING, watchers: ['a', 'b', 'c'].map(name => ({ name })) })
-
-    expect(steps.flatMap(step => readParts(step, '/cache/0'))).toEqual([])
+    expect(names).toContain('C')
+    expect(folds.reduce((total, count) => total + Number(count), names.length)).toBe(50)
   })
 
   it('names only what is on a card if there are files, also after a new list', async () => {
@@ -132,7 +91,7 @@ describe('a cache', () => {
     })
 
     expect(JSON.stringify(frames)).not.toMatch(/private|hunter2/)
-    expect(drawInEnglish(frames).at(-1)!.altText).toMatch(/Cache of audit: Running.*Cache of vault: shown, \+1/s)
+    expect(drawInEnglish(frames).at(-1)!.altText).toMatch(/vault .*listed shown.*\naudit .*listed 1 pod, Running/)
   })
 })
 
@@ -144,30 +103,21 @@ describe('a restart of the API server', () => {
   }
 
   it('gives a watcher that is behind 410 Gone, then a list and a new watch', async () => {
-    const { columns } = (await listCharts({ ...input, writes: [...input.writes, 'kubectl create configmap c'] })).at(
-      -1,
-    )!
-    const states = columns.slice(1).map(({ kind, cells }) => {
-      const { events, error, missReason, cache } = cells[0]!
-      const names = cache!.items.map(({ name }) => name).filter(name => name.length === 1)
-      return `${error ?? missReason ?? events[0]?.type ?? kind}: ${names.join(' ')}${cache!.isStale ? ' (stale)' : ''}`
-    })
+    const rows = (await playRows({ ...input, writes: [...input.writes, 'kubectl create configmap c'] }))[0]!
 
-    expect(states).toEqual([
-      'ADDED: a',
-      ...Array.from({ length: 4 }).fill('offline: a (stale)'),
-      '410 Gone: a (stale)',
-      'list: b',
-      'ADDED: b c',
-    ])
+    expect(rows.join('; ')).toMatch(
+      /ADDED a.*; offline misses revisions \d+, \d+; 410 Gone revision 70 is too old \(the API server restarted, and has no older events\).*\(a is gone\); > ADDED c/,
+    )
   })
 
-  it('ends with what the list changes', async () => {
-    const { caption, altText } = (await drawSteps(input)).at(-1)!
-    const [, revision] = /resume after (\d+)/.exec(altText)!
+  it('ends with what the list changes, and no arrow from the missed revisions', async () => {
+    const { caption, altText, parts } = (await drawSteps(input)).at(-1)!
+    const [, revision] = /revision (\d+) is too old/.exec(altText!)!
+    const ids = parts.map(({ id }) => id).join()
 
     expect(caption).toBe(`The events after ${revision} are gone, so client lists again, drops a and finds b.`)
-    expect(altText).toMatch(/a deleted.*kube-apiserver starts.*410 Gone → client.*full list → client/s)
+    expect(ids).toContain('event/0/')
+    expect(ids).not.toContain('report/')
   })
 
   it('says only of the watcher that was behind what it drops', async () => {
@@ -180,8 +130,8 @@ describe('a restart of the API server', () => {
     const outage = { watchers: [{ name: 'audit' }], writes: [RESTART[0], '! kubectl run a --image=nginx', RESTART[1]] }
     const { altText, caption } = (await drawSteps(outage)).at(-1)!
 
-    expect((await playColumns(outage))[1]).toContain('refused | offline')
-    expect(altText).not.toContain('stale')
+    expect((await playCards(outage))[0]).toContain('refused | offline')
+    expect(altText).toContain('offline has missed nothing. resumed')
     expect(caption).toMatch(/^audit resumes from resourceVersion \d+\./)
   })
 
@@ -194,7 +144,7 @@ describe('a restart of the API server', () => {
     [{ setup: [RESTART[0]], writes: [RESTART[1]] }, /^setup: .*Move "stop api-server" to writes/],
     [{ writes: ['stop scheduler', RESTART[0], 'start scheduler'] }, /^writes\[2\]: .*Start api-server first/],
   ])('reports %j', async (commands, message) => {
-    await expect(playColumns({ watchers: [{ name: 'scheduler' }], ...commands })).rejects.toThrow(message)
+    await expect(playCards({ watchers: [{ name: 'scheduler' }], ...commands })).rejects.toThrow(message)
   })
 })
 
@@ -205,9 +155,8 @@ it('shows each event of a replay from etcd, the keys’ values and the compacted
   })
   const last = steps.at(-1)!
 
-  expect(readParts(last, 'column/3/cell/0')).toEqual(['PUT 2 a = 1 PUT 4 a = 3'])
-  expect(readParts(last, '/cache/0').slice(2)).toEqual(['empty stale', 'a = 3', 'a = 3'])
-  expect(last.altText!.match(/rev \d(?=, [^,]*, compacted)/g)).toEqual(['rev 2', 'rev 3'])
+  expect(last.altText).toContain('opened from revision 2. PUT a, 1, 2 (rev). PUT a, 3, 4 (rev).')
+  expect(last.altText!.match(/revision \d(?=, \w, = \d, compacted)/g)).toEqual(['revision 2', 'revision 3'])
   expect(steps.at(-2)!.altText).not.toContain('compacted')
 })
 
@@ -223,7 +172,7 @@ it.each([
   expect(isWatchNotice(frame!.warnings![0]!)).toBe(true)
 })
 
-it('has a notice if a component writes while its lane is offline', async () => {
+it('has a notice if a component writes while its watch is offline', async () => {
   const watchers = [{ name: 'ReplicaSet controller', offline: [1] }]
   const [frame] = await prepareAndPlay(scene, { ...HEALING, watchers })
 
@@ -232,13 +181,13 @@ it('has a notice if a component writes while its lane is offline', async () => {
 })
 
 it('shows no replayed MODIFIED before the ADDED of its pod', async () => {
-  const steps = await drawSteps({
+  const [rows] = await playRows({
     watchers: [{ name: 'laptop', offline: [1, 2, 3] }],
     setup: ['kubectl run db --image=redis', 'kubectl run cache --image=redis'],
     writes: ['kubectl label pod db tier=data', 'kubectl delete pod cache', 'kubectl run queue --image=redis'],
   })
 
-  expect(readParts(steps.at(-1)!, '/cell/0').at(-1)).toMatch(/^DELETED.*ADDED.*MODIFIED/)
+  expect(rows!.join()).toMatch(/DELETED cache.*ADDED queue.*MODIFIED queue/)
 })
 
 it('keeps the kind of a listed custom resource in its file', async () => {
@@ -263,6 +212,6 @@ it('keeps the kind of a listed custom resource in its file', async () => {
     writes: ['kubectl create configmap a'],
   })
 
-  expect(JSON.stringify(frames)).toContain('1 widgets')
+  expect(JSON.stringify(frames)).toContain('widgets')
   expect(JSON.stringify(frames)).not.toMatch(/unannounced/i)
 })

@@ -1,0 +1,209 @@
+// @module-tag slow
+/** The picture of a watch with its own input: what its panels keep, how it moves, and what the PDF prints. */
+import type { Box, StepDrawing } from '#scenes/shapes'
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { readMessages } from '#client/catalogs'
+import { createTranslator } from '#client/translate'
+import { sum } from '#compiler/sum'
+import { prepareAndPlay } from '#scenes/play'
+import { VIEW_SIZE } from '#scenes/size'
+import { drawPortraitScene, drawScene } from '../../src/draw-scene.ts'
+import scene from '../../src/watch/etcd-watch.ts'
+import { foldItems } from '../../src/watch/script/fold-items.ts'
+import { drawInEnglish, getStartTime } from '../chart-timing.ts'
+import { OWN_WATCHES } from './own-watches.ts'
+import { formatRows, listCharts, playRows } from './play-watch-steps.ts'
+import { findTextProblems, listTexts } from './watch-texts.ts'
+
+const TRANSLATORS = ['en', 'fr'].map(language => createTranslator(language, readMessages(language)))
+const CHAIN = {
+  watchers: [
+    { name: 'Deployment controller', resource: 'deployments' },
+    { name: 'ReplicaSet controller', resource: 'replicasets' },
+    { name: 'scheduler', fieldSelector: 'spec.nodeName=' },
+    { name: 'kubelet node-2', fieldSelector: 'spec.nodeName=node-2' },
+  ],
+  writes: ['kubectl create deployment web --image=nginx'],
+}
+
+const drawSteps = async (input: unknown) => drawInEnglish(await prepareAndPlay(scene, input))
+const findId = ({ parts }: StepDrawing, prefix: string) => parts.findLast(({ id }) => id.startsWith(prefix))?.id
+
+function isInside(box: Box, outer: Box): boolean {
+  const slack = 0.5
+  const fitsAcross = box.x >= outer.x && box.x + box.w <= outer.x + outer.w + slack
+  return fitsAcross && box.y >= outer.y && box.y + box.h <= outer.y + outer.h + slack
+}
+
+/** A row stays in its panel, a card in etcd, and a text in its part. */
+function findBoxProblems({ parts }: StepDrawing, [w, h]: readonly [number, number]): string[] {
+  const findOuter = (id: string) => {
+    const outerId = id.startsWith('card/') ? 'etcd' : /^panel\/\d(?=\/)/.exec(id)?.[0]
+    return parts.find(part => part.id === outerId) ?? { x: 0, y: 0, w, h }
+  }
+  const outside = parts.filter(part => !isInside(part, findOuter(part.id)))
+  const overflowing = parts.filter(part => listTexts(part).some(({ left, right }) => left < part.x || right > part.x + part.w + 1))
+
+  return [...outside.map(({ id }) => `${id} is outside`), ...overflowing.map(({ id }) => `${id} overflows`)]
+}
+
+async function expectReadable(input: unknown): Promise<void> {
+  const frames = await prepareAndPlay(scene, input)
+
+  for (const translate of TRANSLATORS) {
+    const slide = { drawings: drawScene(frames, translate), size: [VIEW_SIZE.width, VIEW_SIZE.height] as const }
+    for (const { drawings, size } of [slide, drawPortraitScene(frames, translate)]) {
+      expect(drawings.flatMap(step => [...findTextProblems(step, size), ...findBoxProblems(step, size)])).toEqual([])
+
+      const places = drawings.map(({ parts }) =>
+        parts.filter(({ id }) => /^(?:etcd|api|panel\/\d)$/.test(id)).map(({ x, y, w, h }) => [x, y, w, h]),
+      )
+      expect(new Set(places.map(String)).size).toBe(1)
+    }
+  }
+}
+
+describe('the layout', () => {
+  it.each(Object.entries({ ...OWN_WATCHES, chain: CHAIN }))('is readable and the same in all steps: %s', (_, input) =>
+    expectReadable(input),
+  )
+
+  it('is readable for any names, keys and values', async () => {
+    const word = fc.stringMatching(/^[a-zW][a-zW/-]{0,60}$/, { size: 'max' })
+    const watcher = fc.record({ name: word, prefix: fc.oneof(fc.constant(''), word), offline: fc.subarray([1, 2, 3]) })
+    const write = fc.oneof(
+      fc.tuple(word, word).map(([key, value]) => `etcdctl put ${key} ${value}`),
+      fc.constantFrom('etcdctl del "" --prefix', 'etcdctl get "" --prefix', '! etcdctl compact 99'),
+    )
+    const inputs = fc.record({
+      watchers: fc.array(watcher, { minLength: 1, maxLength: 4 }),
+      writes: fc.array(write, { minLength: 3, maxLength: 12 }),
+    })
+
+    await fc.assert(fc.asyncProperty(inputs, expectReadable), { numRuns: 20, endOnFailure: true })
+  })
+})
+
+it('folds any items without losing one, and keeps the most important', () => {
+  const item = fc.record({ priority: fc.nat(5), size: fc.integer({ min: 1, max: 2 }) })
+  const property = fc.property(fc.array(item, { minLength: 1, maxLength: 30 }), fc.integer({ min: 4, max: 9 }), (items, room) => {
+    const folded = foldItems(items, { room, foldSize: 1 })
+    const highest = Math.min(...items.map(({ priority }) => priority))
+
+    expect(folded.flat()).toEqual(items)
+    expect(sum(folded.map(entry => (Array.isArray(entry) ? 1 : entry.size)))).toBeLessThanOrEqual(room)
+    expect(folded).toContain(items.findLast(({ priority }) => priority === highest))
+  })
+
+  fc.assert(property)
+})
+
+describe('the last page', () => {
+  it('has the statuses and restarts of a crash loop', async () => {
+    const [rows] = await playRows({
+      watchers: [{ name: 'kubectl get pods -w' }],
+      writes: [`kubectl run crash --image=busybox -- sh -c 'sleep 5; exit 1'`, 'sleep 60'],
+    })
+
+    expect(rows!.join('; ')).toMatch(/^ADDED crash Pending.*… \d+ more.*\[Error\].*\[CrashLoopBackOff\].*\[Running\] \[\d\]/)
+  })
+
+  it('has the endpoints before and after a selector switch', async () => {
+    const [rows] = await playRows({
+      watchers: [{ name: 'kube-proxy', resource: 'endpointslices' }],
+      setup: [
+        ...['blue', 'green'].map(name => `kubectl run ${name} --image=nginx -l version=${name}`),
+        'kubectl expose pod blue --name=shop --port=80',
+      ],
+      writes: ['kubectl set selector service shop version=green'],
+    })
+
+    expect(rows!.slice(-2)).toEqual([
+      expect.stringMatching(/^listed shop .*blue/),
+      expect.stringMatching(/^> MODIFIED shop \[.*green.*\]/),
+    ])
+  })
+
+  it('keeps the first command’s write, and says that it changed no pod', async () => {
+    const charts = await listCharts({
+      watchers: [{ name: 'settings', resource: 'configmaps' }, { name: 'pods' }],
+      setup: ['kubectl create configmap settings --from-literal=a=b', 'kubectl create deployment api --image=nginx'],
+      writes: [`kubectl patch configmap settings -p '{"data":{"a":"c"}}'`, 'kubectl rollout restart deployment api'],
+    })
+    const { cards, panels } = charts.at(-1)!
+
+    expect(cards[0]!.subject).toBe('ConfigMap settings')
+    expect(formatRows(panels[0]!).slice(-2)).toEqual(['MODIFIED settings [c]', 'no event after “rollout restart”'])
+    expect(formatRows(panels[1]!).join('; ')).toMatch(/no event after “patch”; .*ADDED B.*DELETED A/)
+  })
+
+  it('has each of a Job’s completions', async () => {
+    const template = { spec: { restartPolicy: 'Never', containers: [{ name: 'a', image: 'busybox', command: ['date'] }] } }
+    const job = { apiVersion: 'batch/v1', kind: 'Job', metadata: { name: 'backup' }, spec: { completions: 2, template } }
+    const [, jobs] = await playRows({
+      watchers: [{ name: 'pods' }, { name: 'jobs', resource: 'jobs' }],
+      files: { 'job.json': JSON.stringify(job) },
+      writes: ['kubectl apply -f job.json'],
+    })
+
+    expect(jobs!.join('; ')).toMatch(/0\/2.*\[1\/2\].*\[Complete\] \[2\/2\]/)
+  })
+
+  it('has the last matching object in a DELETED, with a note', async () => {
+    const [frontend, audit] = await playRows(OWN_WATCHES.label)
+
+    expect(frontend!.at(-1)).toBe('> DELETED a Running app=web (no longer matches)')
+    expect(audit!.at(-1)).toBe('> MODIFIED a Running [<none>]')
+  })
+
+  it('says that a panel has got nothing', async () => {
+    expect((await playRows(OWN_WATCHES.long)).at(-1)).toEqual(['no events'])
+  })
+
+  it('says why etcd has canceled a watch, and has no API server', async () => {
+    const input = {
+      watchers: [{ name: 'A', key: 'a', fromRevision: 2 }],
+      setup: ['etcdctl put a 1', 'etcdctl put a 2', 'etcdctl compact 3'],
+      writes: ['etcdctl put a 3'],
+    }
+
+    expect(await playRows(input)).toEqual([['canceled revision 2 is compacted']])
+    expect(findId((await drawSteps(input)).at(-1)!, 'api')).toBeUndefined()
+  })
+})
+
+it('plays a component’s write, then its revision, its event and the rows', async () => {
+  const binding = (await drawSteps(CHAIN)).find(({ caption }) => caption.includes('binds'))!
+  const ids = ['write/', 'card/', 'report/', 'event/3/', 'panel/3/row/'].map(prefix => findId(binding, prefix)!)
+  const times = ids.map(id => getStartTime(binding, id))
+
+  expect(times).toEqual([...new Set(times)].sort((a, b) => a - b))
+  expect(binding.altText).toMatch(/scheduler .*DELETED A.*no longer matches.*\nkubelet node-2 .*ADDED A/)
+})
+
+it('stops a refused request at the API server', async () => {
+  const [step] = await drawSteps({ watchers: [{ name: 'alice' }], writes: ['! kubectl run a --image=nginx --as=alice'] })
+  const [write, api] = ['write/0', 'api'].map(id => step!.parts.find(part => part.id === id)!)
+
+  expect(step!.altText).toContain('403 Forbidden')
+  expect(write!.x).toBeGreaterThan(api!.x)
+})
+
+it('prints every event of a watch whose last page has no room for them, on few pages', async () => {
+  const keys = Array.from({ length: 12 }, (_, index) => `key-${index}`)
+  const steps = await drawSteps({ watchers: [{ name: 'A', prefix: '' }], writes: keys.map(key => `etcdctl put ${key} 1`) })
+  const printed = steps.filter(({ isPrinted }) => isPrinted)
+
+  expect(printed).toHaveLength(2)
+  for (const key of keys) expect(printed.map(({ altText }) => altText).join()).toContain(`PUT ${key},`)
+})
+
+it('describes a step for screen readers', async () => {
+  expect((await drawSteps(OWN_WATCHES.label)).at(-1)!.altText!.split('\n')).toEqual([
+    'kubectl label pod a app-',
+    'etcd: revision 95, pod a, label app removed, by kubectl.',
+    'frontend (pods, app=web): listed a, Running, app=web. DELETED a, Running, app=web, no longer matches.',
+    'audit (pods): listed a, Running, app=web. MODIFIED a, Running, <none>.',
+  ])
+})

@@ -1,16 +1,22 @@
 /** Compares an object's state before the last command with its last, in the terms of its panel's columns. */
 import type { Unstructured } from '#cluster/apiserver'
 import type { Phrase } from '#scenes/frames'
+import type { ObjectColumn } from './list-columns.ts'
 import type { ObjectHistory } from './list-histories.ts'
 import type { ObjectPrinter } from './print-objects.ts'
 import { isReady } from './classify-revision.ts'
-import { quoteStatus } from './explain-state.ts'
+import { createOutcome, quoteStatus } from './explain-state.ts'
+import { groupBy } from './group-by.ts'
 import { HIDDEN, NONE } from './public-values.ts'
 
 /** A key below `scene.watch.outcomes`, and its parameters besides the objects. Objects with the same share a sentence. */
 export type Comparison = [key: string, params?: Phrase['params']]
 
 const POD_COUNT_HEADERS = ['READY', 'DESIRED']
+/** Their cells are lists, of which a sentence names what has come or gone. */
+const LIST_ITEMS: Readonly<Record<string, string | undefined>> = { LABELS: 'label', taints: 'taint' }
+
+const isEmpty = (cell: string) => cell === NONE || cell === ''
 
 /** For a workload, whose READY is either `2/3`, or `2` beside DESIRED. */
 function countPods({ getCells }: ObjectPrinter, object?: Unstructured): { ready: number; desired: number } | undefined {
@@ -28,13 +34,16 @@ function hasEverChanged({ revisions, columns }: ObjectHistory, headers?: readonl
 
 function compareStatus(printer: ObjectPrinter, history: ObjectHistory): Comparison | undefined {
   const { initial, before, after } = history
+  const { deletionTimestamp, deletionGracePeriodSeconds, finalizers } = after.metadata
+  if (deletionTimestamp && !deletionGracePeriodSeconds && finalizers?.length) return ['held']
+
   const { STATUS, RESTARTS, COMPLETIONS } = printer.getCells(after)
   const status = quoteStatus(printer, after)
   const earlier = before ? printer.getCells(before) : {}
   if (!status) return undefined
 
   if (Number(RESTARTS) > Number(earlier.RESTARTS ?? 0))
-    return ['restarts', { restarts: Number(RESTARTS), containers: after.spec.containers.length }]
+    return ['restarts', { restarts: Number(RESTARTS), containers: after.spec.containers?.length ?? 1 }]
   if (COMPLETIONS && (!before || hasEverChanged(history, ['STATUS', 'COMPLETIONS'])))
     return ['completions', { ...status, after: COMPLETIONS }]
   if (!before) return undefined
@@ -55,24 +64,57 @@ function comparePodCounts(printer: ObjectPrinter, history: ObjectHistory): Compa
   return ['pods', { ...counts, isBack: String(isBack) }]
 }
 
-function compareColumns({ before, after, columns }: ObjectHistory): Comparison | undefined {
-  const column = before && columns.find(({ hasChanged }) => hasChanged(before, after))
-  if (!column) return undefined
-
-  const values = { before: column.getCell(before), after: column.getCell(after) }
-  const isEmpty = (text: string) => text === NONE || text === ''
+/** `isBrief` leaves out the earlier value. */
+function describeCellChange(column: ObjectColumn, earlier: Unstructured, last: Unstructured, isBrief: boolean): Phrase {
   const detail = column.header
+  const before = column.getCell(earlier)
+  const after = column.getCell(last)
 
-  if (isEmpty(values.after)) return ['column', { detail, change: 'removed' }]
-  if (values.after === HIDDEN) return ['column', { detail, change: 'hidden' }]
-  if (isEmpty(values.before) || values.before === HIDDEN)
-    return ['column', { detail, change: 'set', after: values.after }]
-  return ['column', { detail, change: 'changed', ...values }]
+  if (isEmpty(after)) return createOutcome('cell', { detail, change: 'removed' })
+  if (after === HIDDEN) return createOutcome('cell', { detail, change: 'hidden' })
+  if (isBrief || isEmpty(before) || before === HIDDEN) return createOutcome('cell', { detail, change: 'set', after })
+  return createOutcome('cell', { detail, change: 'changed', before, after })
+}
+
+function compareItems(
+  { header, getCell }: ObjectColumn,
+  before: Unstructured,
+  after: Unstructured,
+): Comparison | undefined {
+  const listItems = (object: Unstructured) =>
+    getCell(object)
+      .split(',')
+      .filter(item => !isEmpty(item))
+  const added = listItems(after).filter(item => !listItems(before).includes(item))
+  const removed = listItems(before).filter(item => !listItems(after).includes(item))
+  const items = added.length > 0 ? added : removed
+  const item = LIST_ITEMS[header]
+  if (!item || items.length === 0) return undefined
+
+  return ['items', { item, items: items.length, detail: items.join(', '), isAdded: String(added.length > 0) }]
+}
+
+/** The first two columns that differ. */
+function compareColumns({ before, after, columns }: ObjectHistory): Comparison | undefined {
+  if (!before) return undefined
+
+  const changed = columns.filter(({ hasChanged }) => hasChanged(before, after))
+  const [first, second] = groupBy(changed, ({ header }) => header).map(group => group[0]!)
+  if (!first) return undefined
+
+  const opening = describeCellChange(first, before, after, false)
+  const last = second && describeCellChange(second, before, after, true)
+  const detail = last ? { key: 'and', params: { first: opening, last } } : opening
+  return compareItems(first, before, after) ?? ['cells', { detail }]
 }
 
 /** For an object that still exists. Returns undefined if nothing on the slide has changed, or if it is merely new. */
 export function compareObject(printer: ObjectPrinter, history: ObjectHistory): Comparison | undefined {
-  return compareStatus(printer, history) ?? comparePodCounts(printer, history) ?? compareColumns(history)
+  const { before, after } = history
+  const counts = comparePodCounts(printer, history)
+  const endsAsBefore = JSON.stringify(countPods(printer, before)) === JSON.stringify(countPods(printer, after))
+
+  return compareStatus(printer, history) ?? (endsAsBefore ? (compareColumns(history) ?? counts) : counts)
 }
 
 /** Returns undefined unless it has a state, which has stayed the same. */
@@ -83,6 +125,6 @@ export function describeConstancy(printer: ObjectPrinter, history: ObjectHistory
   const counts = countPods(printer, after)
   if (counts) return counts.ready > 0 && counts.ready === counts.desired ? ['kept', counts] : undefined
 
-  const status = quoteStatus(printer, after)
+  const status = ['Pod', 'Node'].includes(after.kind) ? quoteStatus(printer, after) : undefined
   return status && ['stayed', status]
 }

@@ -12,6 +12,7 @@ import {
 } from './classify-revision.ts'
 import { summarizeRevisions } from './describe-revisions.ts'
 import { findLabelKey, shortenFieldPath } from './list-changed-fields.ts'
+import { listEndpoints } from './list-endpoints.ts'
 import { createPhrase } from './phrases.ts'
 import { HIDDEN, NONE } from './public-values.ts'
 
@@ -54,11 +55,18 @@ function describeFields(printer: ObjectPrinter, revision: Revision): Text {
 }
 
 /** Returns undefined if none of kubectl's columns changes. */
-function describeCells({ getCells }: ObjectPrinter, { object, previous = object }: Revision): Text | undefined {
+function describeCells(
+  { getCells, getName }: ObjectPrinter,
+  { object, previous = object }: Revision,
+): Text | undefined {
   const before = getCells(previous)
   const after = getCells(object)
   const header = Object.keys(after).find(name => before[name] !== after[name])
   if (!header) return undefined
+
+  const pods = listEndpoints(object).map(({ pod }) => pod && getName(pod))
+  if (header === 'ENDPOINTS' && pods.every(Boolean))
+    return formatChange('endpoints', undefined, pods.join(', ') || NONE)
   if (header !== 'STATUS' && header !== 'RESTARTS')
     return formatChange(header.toLowerCase(), before[header], after[header]!)
 

@@ -1,6 +1,7 @@
 /** Tells who has written some revisions, and what they do to their objects. */
 import type { Text, Writer } from '#scenes/frames'
 import type { Revision, WriteRequest } from './list-revisions.ts'
+import { resourceTypes } from '#cluster/apiserver'
 import { writers } from '#scenes/frames'
 import { CONTROLLER_EVENT_NAMES } from '#scenes/script'
 import { changesReadiness, finishes, isReady, isStatusUpdate } from './classify-revision.ts'
@@ -38,8 +39,11 @@ function getWriterName(id: string): Text {
   if (writer) return { key: `scene.writer.${writer}` }
   // The trace has a controller's name in Events, and this one's is too general.
   if (id === 'controllermanager') return createPhrase('controller', { name: 'disruption' })
+  if (!RE_CONTROLLER_SUFFIX.test(id)) return id
 
-  return RE_CONTROLLER_SUFFIX.test(id) ? createPhrase('controller', { name: id.replace(RE_CONTROLLER_SUFFIX, '') }) : id
+  const name = id.replace(RE_CONTROLLER_SUFFIX, '')
+  const type = resourceTypes.find(({ kind }) => kind.toLowerCase() === name)
+  return createPhrase('controller', { name: type?.kind ?? name })
 }
 
 export function describeWriter(request: WriteRequest): { name: Text; program: Writer } {

@@ -9,22 +9,36 @@ import { countReplicas } from './count-replicas.ts'
 import { createOutcome, quoteStatus } from './explain-state.ts'
 import { groupBy } from './group-by.ts'
 import { listLastWrites } from './list-histories.ts'
+import { getObjectId } from './name-objects.ts'
 import { nameObjects, nameWriter } from './sentences.ts'
 
-/** A sentence of the last caption, and the revision that it is about. */
+/** A sentence of the last caption. */
 export interface Finding {
   phrase: Phrase
+  /** The row that it is about. */
   revision: Revision
+  /** The number of the revision with which it begins. */
+  start: number
 }
 
 const RE_ROLLOUT_VERB = /(?<=\brollout )(?:restart|undo)\b/
+const RE_COUNT = /^\d+ /
 
 const listObjects = (histories: readonly ObjectHistory[]) => histories.map(({ after }) => after)
 const getWriterId = ({ request }: Revision) => request.user ?? request.by ?? request.client.split('/')[0]
 
-function findLastRow(histories: readonly ObjectHistory[]): Revision {
-  const rows = histories.flatMap(({ received }) => received)
-  return rows.sort((a, b) => a.number - b.number).at(-1)!
+export function findStart(histories: readonly ObjectHistory[]): number {
+  return Math.min(...histories.map(({ revisions }) => revisions[0]!.number))
+}
+
+/** Whether it is new, and has the name of one that is gone. */
+export function isRecreated({ before, after }: ObjectHistory, histories: readonly ObjectHistory[]): boolean {
+  return !before && histories.some(other => other.before && getObjectId(other.after) === getObjectId(after))
+}
+
+function createFinding(phrase: Phrase, histories: readonly ObjectHistory[]): Finding {
+  const rows = histories.flatMap(({ received }) => received).sort((a, b) => a.number - b.number)
+  return { phrase, revision: rows.at(-1)!, start: findStart(histories) }
 }
 
 /** The request to delete it. Missing if an earlier command has made that. */
@@ -43,48 +57,50 @@ function getWorkload(pod: Unstructured): string | undefined {
   return owner && `${namespace}/${owner.kind}/${owner.name.replace(`-${getTemplateHash(pod)}`, '')}`
 }
 
-/** Gives the count in the ReplicaSet controller's panel as the reason, if it accounts for `difference` pods. */
-function explainAction(context: StepContext, first: Revision, action: Phrase, difference: number): Phrase {
-  const { input, printer } = context
+/** Gives the count in the ReplicaSet controller's panel as the reason, if it accounts for all of these pods. */
+function explainCount(
+  { input, printer, write }: StepContext,
+  histories: readonly ObjectHistory[],
+  first: Revision,
+  action: Phrase,
+): Finding | undefined {
   const isCounted = first.request.by === 'replicaset-controller'
   const before = isCounted ? countReplicas(input, printer.recording, first.number - 1) : undefined
   const desired = countReplicas(input, printer.recording, first.number)?.desired
+  const difference = first.type === 'ADDED' ? histories.length : -histories.length
+  if (!before || desired !== before.current + difference) return undefined
 
-  if (!before || desired !== before.current + difference)
-    return createOutcome('acted', { writer: nameWriter(first), action })
-  return createOutcome(before.desired === desired ? 'counted' : 'resized', { current: before.current, desired, action })
+  const params = { current: before.current, desired, action }
+  if (before.desired !== desired) return createFinding(createOutcome('resized', params), histories)
+
+  const isCountedRow = ({ number, object }: Revision) =>
+    number < first.number && object.kind === 'Pod' && write.watchers.some(({ events }) => events.has(number))
+  const finding = createFinding(createOutcome('counted', params), histories)
+  const row = printer.recording.flatMap(({ revisions }) => revisions).findLast(isCountedRow)
+  return { ...finding, revision: row ?? finding.revision }
 }
 
-/** A sentence with a count is about the row that has it. */
-function createFinding(
-  context: StepContext,
-  phrase: Phrase,
-  first: Revision,
-  histories: readonly ObjectHistory[],
-): Finding {
-  const { events } = context.write.watchers.find(({ kind }) => kind === first.object.kind)!
-  const earlier = context.printer.recording.flatMap(({ revisions }) => revisions)
-  const counted = earlier.findLast(({ number }) => number < first.number && events.has(number))
-
-  return { phrase, revision: (phrase.key.endsWith('.counted') && counted) || findLastRow(histories) }
+function explainWriter(histories: readonly ObjectHistory[], first: Revision, action: Phrase): Finding {
+  return createFinding(createOutcome('acted', { writer: nameWriter(first), action }), histories)
 }
 
+/** `created` have the same writer and status. */
 function explainCreation(context: StepContext, created: readonly ObjectHistory[]): Finding {
   const { printer } = context
   const objects = listObjects(created)
   const first = created[0]!.revisions[0]!
-  const count = objects.length
-  const params = { pods: nameObjects(printer, objects), count }
-
-  const brief = explainAction(context, first, createOutcome('created', params), count)
-  if (!brief.key.endsWith('.acted') && first.object.kind === 'Pod') return createFinding(context, brief, first, created)
-
   const status = quoteStatus(printer, objects[0]!)
-  const node = (count === 1 && printer.getCells(objects[0]!).NODE && objects[0]!.spec?.nodeName) || 'none'
-  const action = status ? createOutcome('started', { ...params, ...status, node }) : createOutcome('created', params)
-  return { phrase: createOutcome('acted', { writer: nameWriter(first), action }), revision: findLastRow(created) }
+  const node = (objects.length === 1 && objects[0]!.kind === 'Pod' && objects[0]!.spec?.nodeName) || 'none'
+  const params = { pods: nameObjects(printer, objects), type: 'ADDED', count: objects.length }
+
+  const brief = createOutcome('started', { ...params, status: 'none' })
+  if (!status) return { ...explainWriter(created, first, brief), revision: created.at(-1)!.received[0]! }
+
+  const counted = status.status === 'Running' ? explainCount(context, created, first, brief) : undefined
+  return counted ?? explainWriter(created, first, createOutcome('started', { ...params, ...status, node }))
 }
 
+/** `deleted` have the same writer. */
 function explainDeletion(context: StepContext, deleted: readonly ObjectHistory[]): Finding {
   const { printer } = context
   const objects = listObjects(deleted)
@@ -93,49 +109,57 @@ function explainDeletion(context: StepContext, deleted: readonly ObjectHistory[]
 
   if (!first || first.request.client === 'etcd') {
     const object = nameObjects(printer, objects, { isFirst: true })
-    return { phrase: createOutcome('gone', { object, count }), revision: findLastRow(deleted) }
+    return createFinding(createOutcome('gone', { object, count }), deleted)
   }
 
-  const action = createOutcome('deleted', { pods: nameObjects(printer, objects), count })
-  return createFinding(context, explainAction(context, first, action, -count), first, deleted)
+  const isByKubelet = deleted.every(({ revisions }) => getWriterId(revisions.at(-1)!) === 'kubelet')
+  const isSole = listLastWrites(printer.recording)
+    .flatMap(({ revisions }) => revisions)
+    .every(({ key }) => key === first.key)
+  const key = isByKubelet && isSole && first.request.client === 'kubectl' ? 'terminated' : 'deleted'
+  const action = createOutcome(key, { pods: nameObjects(printer, objects), count })
+  return explainCount(context, deleted, first, action) ?? explainWriter(deleted, first, action)
 }
 
-/** Returns undefined unless a workload ends with as many new Running pods as it has lost. */
+/** Returns undefined unless there are as many new objects as old ones, with their names or in their workload. */
 function explainReplacement(
   context: StepContext,
   created: readonly ObjectHistory[],
   deleted: readonly ObjectHistory[],
 ): Finding | undefined {
   const { printer } = context
-  const [workload, ...others] = new Set(listObjects([...created, ...deleted]).map(getWorkload))
-  const isRunning = created.every(({ after }) => printer.getCells(after).STATUS === 'Running')
-  if (!workload || others.length > 0 || created.length !== deleted.length || !isRunning) return undefined
+  const count = created.length
+  const isUp = ({ after }: ObjectHistory) => after.kind !== 'Pod' || printer.getCells(after).STATUS === 'Running'
+  if (count === 0 || count !== deleted.length || !created.every(isUp)) return undefined
 
   const first = created[0]!.revisions[0]!
-  const count = created.length
-  const pods = nameObjects(printer, listObjects(created), { isBare: true })
-  const replaced = nameObjects(printer, listObjects(deleted), { isBare: true })
-  const revision = findLastRow(created)
-  if (created.every(({ revisions }) => deleted.some(other => other.revisions[0]!.key === revisions[0]!.key)))
-    return { phrase: createOutcome('same-name', { writer: nameWriter(first), pods, count }), revision }
+  const isPod = first.object.kind === 'Pod'
+  const pods = nameObjects(printer, listObjects(created), { isBare: isPod })
+  if (created.every(history => isRecreated(history, deleted)))
+    return createFinding(
+      createOutcome('same-name', { writer: nameWriter(first), pods, count, isPod: String(isPod) }),
+      created,
+    )
 
+  const [workload, ...others] = new Set(listObjects([...created, ...deleted]).map(getWorkload))
+  if (!isPod || !workload || others.length > 0) return undefined
+
+  const replaced = nameObjects(printer, listObjects(deleted), { isBare: true })
   const isRollout = deleted.every(({ after }) => getTemplateHash(after) !== getTemplateHash(first.object))
   const [verb = 'other'] = RE_ROLLOUT_VERB.exec(listLastWrites(printer.recording)[0]!.command) ?? []
-  if (isRollout) return { phrase: createOutcome('rollout', { verb, pods, replaced, count }), revision }
+  const isListed = String(typeof pods !== 'string' || !RE_COUNT.test(pods))
+  if (isRollout) return createFinding(createOutcome('rollout', { verb, pods, replaced, isListed }), created)
 
   const action = createOutcome('replaced', { pods, replaced })
-  return createFinding(context, explainAction(context, first, action, count), first, created)
+  return explainCount(context, created, first, action) ?? explainWriter(created, first, action)
 }
 
 /** `histories` are of one kind. */
 export function explainLifecycle(context: StepContext, histories: readonly ObjectHistory[]): Finding[] {
   const created = histories.filter(({ before, isGone }) => !before && !isGone)
   const deleted = histories.filter(({ isGone }) => isGone)
-  const replacement = explainReplacement(
-    context,
-    created,
-    deleted.filter(({ before }) => before),
-  )
+  const replaced = deleted.filter(({ before }) => before)
+  const replacement = explainReplacement(context, created, replaced)
   if (replacement) return [replacement]
 
   const getCreationKey = ({ revisions, after }: ObjectHistory) =>

@@ -2,13 +2,14 @@
 import type { Phrase } from '#scenes/frames'
 import type { Revision } from './list-revisions.ts'
 import type { ObjectPrinter, StepContext } from './print-objects.ts'
-import { countAddedTaints, findResult, isScaleDown, isStatusUpdate } from './classify-revision.ts'
+import { countAddedTaints, endsGracePeriod, findResult, isScaleDown, isStatusUpdate } from './classify-revision.ts'
 import { describeWriter, summarizeRevisions } from './describe-revisions.ts'
 import { explainEndpoints, explainObstacle, listLatest, quoteStatus } from './explain-state.ts'
 import { findLabelKey, shortenFieldPath } from './list-changed-fields.ts'
+import { listKindColumns } from './list-columns.ts'
 import { createPhrase } from './phrases.ts'
 import { HIDDEN, NONE } from './public-values.ts'
-import { nameObjects, nameWriter } from './sentences.ts'
+import { joinNames, nameObjects, nameWriter } from './sentences.ts'
 
 /** A key below `scene.watch.writes`, and the parameters that only it needs. */
 type Wording = [key: string, params?: Phrase['params']]
@@ -44,7 +45,8 @@ function describeReport(printer: ObjectPrinter, main: readonly Revision[]): Word
   if (status && restarts > Number(before.RESTARTS ?? Infinity)) return [['restarted', { ...status, restarts }]]
   if (header === 'STATUS') return status ? [['reported', status]] : []
 
-  const isTelling = object.kind !== 'Pod' && after[header] !== HIDDEN
+  const isShown = listKindColumns(printer, object.kind).some(column => column.header === header)
+  const isTelling = isShown && object.kind !== 'Pod' && after[header] !== HIDDEN
   return isTelling ? [['column', { detail: header, after: after[header]! }]] : []
 }
 
@@ -54,6 +56,12 @@ function listWordings(printer: ObjectPrinter, main: readonly Revision[], outcome
   const quoteSole = (values: readonly string[]): Wording[] =>
     new Set(values).size === 1 ? [[outcome, { detail: values[0]! }]] : []
 
+  if (outcome === 'created' && objects.every(({ kind }) => kind === 'Event')) {
+    const reasons = [...new Set(objects.map(event => printer.getCells(event).REASON || HIDDEN))]
+    return reasons.includes(HIDDEN) ? [] : [['recorded', { detail: joinNames(reasons) }]]
+  }
+
+  if (outcome === 'terminating' && main.every(endsGracePeriod)) return [['hastened']]
   if (outcome === 'bound') return quoteSole(objects.map(({ spec }) => spec.nodeName))
   if (outcome === 'held') return quoteSole(objects.flatMap(({ metadata }) => metadata.finalizers))
   if (outcome === 'changed') return describeUpdate(printer, main)

@@ -4,7 +4,7 @@ import type { ChangedField } from './list-changed-fields.ts'
 import type { Revision } from './list-revisions.ts'
 import type { ObjectPrinter } from './print-objects.ts'
 import { isDeepEqual } from '#cluster/json'
-import { becomesUnschedulable, gainsReplicaFailure, isStatusUpdate } from './classify-revision.ts'
+import { becomesUnschedulable, changesReadiness, gainsReplicaFailure, isStatusUpdate } from './classify-revision.ts'
 import { groupBy } from './group-by.ts'
 import { findLabelKey, shortenFieldPath } from './list-changed-fields.ts'
 import { HIDDEN, NONE } from './public-values.ts'
@@ -19,8 +19,8 @@ export interface ObjectColumn {
 const MAX_COLUMNS = 3
 /** Where there is nothing that changes. */
 const MAX_CONSTANT_COLUMNS = 2
-/** A kind's first column is shown even if it doesn't change, if it is one of these. */
-const LEADING_HEADERS = ['STATUS', 'READY', 'DESIRED', 'ENDPOINTS', 'REASON']
+/** These are shown even if they don't change. */
+const RE_LEADING_COLUMN = /^(?:\w+ (?:STATUS|ENDPOINTS)|(?:Deployment|\w+Set) (?:READY|DESIRED)|Event REASON)$/
 /** These mostly change along with others, so they are shown only for an event that changes nothing else. */
 const RE_MINOR_COLUMN = /^(?:Pod READY|EndpointSlice READY|\w+ (?:CURRENT|AVAILABLE|DATA))$/
 /** These would explain only a routine step. */
@@ -65,10 +65,19 @@ function listFieldColumns(printer: ObjectPrinter, revisions: readonly Revision[]
 
 function deservesField(printer: ObjectPrinter, revision: Revision): boolean {
   if (revision.request.client === 'kubectl') return revision.request.resource !== 'pods/eviction'
+  if (changesReadiness(revision))
+    return printer.getCells(revision.object).READY === printer.getCells(revision.previous!).READY
   if (isStatusUpdate(revision)) return becomesUnschedulable(revision) || gainsReplicaFailure(revision)
 
-  const isRoutine = printer.listFields(revision).every(({ path }) => RE_ROUTINE_PATH.test(path))
-  return !isRoutine && !revision.object.kind.startsWith('Endpoint')
+  const [field] = printer.listFields(revision)
+  const isTelling = field && !RE_ROUTINE_PATH.test(field.path) && printer.getField(revision.object, field) !== HIDDEN
+  return Boolean(isTelling) && !revision.object.kind.startsWith('Endpoint')
+}
+
+/** The columns of all panels that watch a kind. */
+export function listKindColumns(printer: ObjectPrinter, kind: string): ObjectColumn[] {
+  const { watchers } = printer.recording.at(-1)!
+  return watchers.flatMap((watcher, index) => (watcher.kind === kind ? listColumns(printer, index) : []))
 }
 
 /** `watcher` is an index in the input's watchers. The most important column comes first. */
@@ -87,11 +96,11 @@ export function listColumns(printer: ObjectPrinter, watcher: number): ObjectColu
 
   const unexplained = updates.filter(update => !major.some(column => isChangedBy(column, update)))
   const telling = unexplained.filter(update => deservesField(printer, update))
-  const fields = listFieldColumns(printer, changing.length > 0 || telling.length > 0 ? telling : unexplained)
+  const fields = listFieldColumns(printer, changing.length > 0 || telling.length > 0 ? telling : unexplained.slice(-1))
   const routine = unexplained.filter(update => !fields.some(column => isChangedBy(column, update)))
   const minor = changing.filter(column => routine.some(update => isChangedBy(column, update)))
 
-  const leading = all.slice(0, 1).filter(({ header }) => LEADING_HEADERS.includes(header))
+  const leading = all.filter(({ header }) => RE_LEADING_COLUMN.test(`${kind} ${header}`))
   const chosen = [...new Set([...leading, ...fields.slice(0, 1), ...major, ...minor, ...fields])]
   if (chosen.length > 0) return chosen.slice(0, MAX_COLUMNS)
 

@@ -5,7 +5,7 @@ import type { Revision } from './list-revisions.ts'
 import type { ObjectPrinter } from './print-objects.ts'
 import type { RecordedWrite } from './record-writes.ts'
 import { groupBy } from './group-by.ts'
-import { listColumns } from './list-columns.ts'
+import { listKindColumns } from './list-columns.ts'
 
 export interface ObjectHistory {
   /** Before the first command. Missing if it didn't exist, or no watcher has listed it. */
@@ -38,7 +38,7 @@ export function listHistories(printer: ObjectPrinter): ObjectHistory[] {
   const lastRevisions = listLastWrites(recording).flatMap(({ revisions }) => revisions)
   const listed = watchers.flatMap(({ responses }) => responses[0]?.objects ?? [])
   const known = watchers.flatMap(({ responses }) => responses.flatMap(({ objects }) => objects))
-  const columnsByWatcher = watchers.map((_, index) => listColumns(printer, index))
+  const columns = new Map(watchers.map(({ kind }) => [kind, listKindColumns(printer, kind)]))
 
   return groupBy(known, getUid).flatMap((versions): ObjectHistory[] => {
     const first = versions[0]!
@@ -57,7 +57,7 @@ export function listHistories(printer: ObjectPrinter): ObjectHistory[] {
       isGone,
       revisions,
       received: revisions.filter(({ number }) => watchers.some(({ events }) => events.has(number))),
-      columns: columnsByWatcher.filter((_, index) => watchers[index]!.kind === first.kind).flat(),
+      columns: columns.get(first.kind) ?? [],
     }
     return [history]
   })

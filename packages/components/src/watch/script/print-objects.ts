@@ -62,6 +62,7 @@ export function createObjectPrinter(input: WatchInput, recording: readonly Recor
   const { getPlainName, getVariant } = createObjectNames(recording, published.isName)
   const versions = listVersions(recording)
   const definitions = versions.filter(({ kind }) => kind === 'CustomResourceDefinition')
+  const cellCache = new WeakMap<Unstructured, Record<string, string>>()
   const hasRoomForIPs = versions.every(object => formatEndpoints(object, true).length <= MAX_ENDPOINTS_LENGTH)
 
   function getName(object: Unstructured): string | undefined {
@@ -76,6 +77,8 @@ export function createObjectPrinter(input: WatchInput, recording: readonly Recor
   function getSubject(object: Unstructured): string {
     const name = getShortName(object)
     if (object.kind === 'Node' && name?.startsWith('node')) return name
+
+    if (object.kind === 'Event' && name) return `Event (${getPlainName(object)})`
 
     const kind = formatKind(object)
     const isKindPublic = resourceTypes.some(type => type.kind === object.kind)
@@ -107,6 +110,12 @@ export function createObjectPrinter(input: WatchInput, recording: readonly Recor
   }
 
   function getCells(object: Unstructured): Record<string, string> {
+    const cells = cellCache.get(object) ?? printPublicCells(object)
+    cellCache.set(object, cells)
+    return cells
+  }
+
+  function printPublicCells(object: Unstructured): Record<string, string> {
     const customPrinter = findCustomPrinter(object, definitions)
     if (customPrinter) return published.hasFiles ? {} : printCells(object, customPrinter)
 

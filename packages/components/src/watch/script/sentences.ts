@@ -18,18 +18,20 @@ interface NameOptions {
 }
 
 /** In characters: a caption's two lines, and a list of names. */
-const MAX_LENGTH = { caption: 132, names: 36 }
+const MAX_LENGTH = { caption: 136, names: 36 }
 const MAX_NAMES = 3
-const DEFAULT_LENGTH = 22
+const DEFAULT_LENGTH = 25
 const WRITER_PREFIX = 'scene.writer.'
 
 /** The length of each message's own words, by the end of its key. */
 const LENGTHS: readonly [key: RegExp, length: number][] = [
-  [/(?:^|\.)(?:sentences|and|writer|acted)$/, 3],
-  [/\.(?:objects|watchers|controller|deleted-objects|recreated)$|^same-object$|writes\.(?:created|bound)$/, 11],
-  [/^reasons\.|writes\.(?:terminating|held|finalized|deleted|mixed|changed|status|column|restarted)$/, 46],
-  [/\.(?:counted|counts|resized|restarts|rollout|same-name|completions|untouched|readiness|pods|kept)$/, 40],
-  [/\.(?:converted|unwatched|other-namespace|replica-failure|unready|started|endpoints)$/, 36],
+  [/^and$|\.(?:writer|acted)$/, 3],
+  [/^same-object$|\.(?:objects|watchers|controller|cells?|stayed|created|bound|recorded)$|outcomes\.deleted$/, 11],
+  [/\.(?:received|offline|scaled|started)$|outcomes\.status$/, 17],
+  [/\.(?:completions|endpoints|kept|pods|readiness|rollout|unwatched|unready|hastened|converted|other-namespace)$/, 35],
+  [/^reasons\.|\.(?:counted|same-name|replica-failure|restarted)$|writes\.(?:deleted|finalized|held|mixed)$/, 45],
+  [/\.(?:resized|terminating)$/, 55],
+  [/outcomes\.(?:held|restarts|terminated)$/, 70],
 ]
 /** The parameters that a message quotes. The others choose its wording. */
 const RE_QUOTED_PARAM =

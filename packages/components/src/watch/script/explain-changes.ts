@@ -1,0 +1,94 @@
+/** Lists what the last command has changed in the objects of one kind, as sentences. */
+import type { Phrase } from '#scenes/frames'
+import type { Comparison } from './compare-object.ts'
+import type { Finding } from './explain-lifecycle.ts'
+import type { ObjectHistory } from './list-histories.ts'
+import type { Revision } from './list-revisions.ts'
+import type { ObjectPrinter, StepContext } from './print-objects.ts'
+import { isStatusUpdate } from './classify-revision.ts'
+import { compareObject } from './compare-object.ts'
+import { explainLifecycle, findStart, isRecreated } from './explain-lifecycle.ts'
+import { createOutcome, explainEndpoints, explainObstacle } from './explain-state.ts'
+import { groupBy } from './group-by.ts'
+import { listDeliveries } from './list-deliveries.ts'
+import { fitsCaption, nameObjects } from './sentences.ts'
+import { explainWatchers } from './watch-captions.ts'
+
+type Compare = (printer: ObjectPrinter, history: ObjectHistory) => Comparison | undefined
+
+/** The last row that changes one of its cells. */
+function findLastChange({ received, columns }: ObjectHistory): Revision {
+  const isChange = ({ object, previous }: Revision) =>
+    !previous || columns.some(({ hasChanged }) => hasChanged(previous, object))
+  return received.findLast(isChange) ?? received.at(-1)!
+}
+
+/** One sentence for all objects of which `compare` says the same. */
+export function explainAlike(
+  printer: ObjectPrinter,
+  histories: readonly ObjectHistory[],
+  compare: Compare,
+): { phrase: Phrase; group: ObjectHistory[] }[] {
+  const compared = histories.flatMap(history => {
+    const comparison = compare(printer, history)
+    return comparison ? [{ history, comparison }] : []
+  })
+
+  return groupBy(compared, ({ comparison }) => JSON.stringify(comparison)).map(items => {
+    const [key, params] = items[0]!.comparison
+    const group = items.map(({ history }) => history)
+    const objects = group.map(({ after }) => after)
+    const object = nameObjects(printer, objects, { isFirst: key !== 'cells' })
+    return { phrase: createOutcome(key, { ...params, object, count: group.length }), group }
+  })
+}
+
+/** What only a condition, a selector or an endpoint's pod explains. */
+function explainBeyondCells(
+  context: StepContext,
+  history: ObjectHistory,
+  all: readonly ObjectHistory[],
+): Finding | undefined {
+  const { printer } = context
+  const { before, after, revisions, received } = history
+  const start = findStart([history])
+  const last = revisions.at(-1)!
+
+  const reports = all.flatMap(other => other.revisions.slice(-1)).filter(isStatusUpdate)
+  const obstacles = isStatusUpdate(last) ? explainObstacle(printer, [...reports, last]) : []
+  const obstacle = obstacles.find(phrase => fitsCaption([phrase])) ?? obstacles.at(-1)
+  if (obstacle) return { phrase: obstacle, revision: findLastChange(history), start: last.number }
+
+  const conversion = received.findLast(revision =>
+    listDeliveries(context, [revision]).some(({ events }) => events.some(({ isConverted }) => isConverted)),
+  )
+  if (before && conversion)
+    return { phrase: explainWatchers(context, [conversion], false)[0]!, revision: conversion, start }
+
+  const phrase = explainEndpoints(printer, before, after)
+  return phrase && { phrase, revision: findLastChange(history), start }
+}
+
+/** `histories` are of one kind. */
+export function explainChanges(context: StepContext, histories: readonly ObjectHistory[]): Finding[] {
+  const changed = histories.filter(({ received }) => received.length > 0)
+  const living = changed.filter(({ isGone }) => !isGone)
+
+  const special = new Map(living.map(history => [history, explainBeyondCells(context, history, living)]))
+  const ordinary = living.filter(history => !special.get(history) && !isRecreated(history, changed))
+  const compared = explainAlike(context.printer, ordinary, compareObject)
+  const others = changed.filter(
+    history => !special.get(history) && !compared.some(({ group }) => group.includes(history)),
+  )
+
+  const findings = [
+    ...[...special.values()].flatMap(finding => finding ?? []),
+    ...compared.map(({ phrase, group }) => ({
+      phrase,
+      revision: findLastChange(group.at(-1)!),
+      start: findStart(group),
+    })),
+    ...explainLifecycle(context, others),
+  ]
+  return groupBy(findings, ({ phrase }) => JSON.stringify(phrase)).map(group => group.at(-1)!)
+}

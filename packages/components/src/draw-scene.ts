@@ -4,9 +4,9 @@ import type { SceneFrame } from '#scenes/frames'
 import type { StepDrawing } from '#scenes/shapes'
 import { BASE_RENDERERS, drawFrames, drawPortraitFrames } from '#scenes/draw'
 import { drawScheduling } from './scheduler/picture/index.ts'
+import { describeWatchPanels, drawWatchPanels, selectWatchPages } from './watch/panels/index.ts'
 import { drawWatchStreams } from './watch/picture/streams.ts'
 import { restoreRewordedSteps } from './watch/script/released-steps.ts'
-import { describeWatchPanels, drawWatchPanels, selectWatchPages } from './watch/panels/index.ts'
 
 export const CHART_RENDERERS: ChartRenderers = {
   ...BASE_RENDERERS,

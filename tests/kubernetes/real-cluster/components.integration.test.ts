@@ -189,7 +189,9 @@ describe.runIf(hasControlPlane())('a real control plane (needs kube-apiserver)',
     const { type, object } = JSON.parse(await text(watch))
     expect(type === 'ERROR' && object.code === 410 ? '410 Gone' : type).toBe(answer)
 
-    const cachedNames = cells.at(-1)!.cache!.items.map(({ name }) => name)
+    const lastList = rows.filter(({ kind, isNew }) => kind === 'list' && (isNew || restart.length === 0))
+    const deleted = rows.filter(({ label }) => label === 'DELETED').map(({ text }) => text)
+    const cachedNames = lastList.flatMap(({ text }) => text.split(', ')).filter(name => !deleted.includes(name))
     expect(cachedNames.sort()).toEqual(await listNames())
   })
 })

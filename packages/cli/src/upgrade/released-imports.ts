@@ -153,8 +153,6 @@ export const RELEASED_IMPORTS: Readonly<Record<string, string | readonly string[
   [`${KUBERNETES}watch/`]: `${COMPONENTS}watch/`,
   [`${KUBERNETES}watch/input/`]: `${KUBERNETES}deck/input-files/`,
   [`${KUBERNETES}watch/input/prebuilt-watch.ts`]: `${SCENES}frames/prebuilt-scene.ts`,
-  [`${KUBERNETES}watch/picture/command-watch-types.ts`]: `${SCENES}frames/command-watch-types.ts`,
-  [`${KUBERNETES}watch/timeline/timeline-types.ts`]: `${SCENES}frames/timeline-types.ts`,
 
   // 0.13.0
   'talk/components/illustrations/cncf-landscape.ts': 'talk/components/illustrations/landscape-layers.ts',

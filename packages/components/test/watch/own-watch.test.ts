@@ -54,10 +54,7 @@ it.each([
     writes: ['kubectl create configmap wish', `kubectl create secret generic result ${flag} --as-group=system:masters`],
   })
 
-  expect(cards).toEqual([
-    'kubectl | ConfigMap wish: created | ADDED',
-    `${writer} | Secret result: created | ADDED`,
-  ])
+  expect(cards).toEqual(['kubectl | ConfigMap wish: created | ADDED', `${writer} | Secret result: created | ADDED`])
 })
 
 it('replays what an offline watcher missed, from its last resourceVersion', async () => {
@@ -109,10 +106,7 @@ describe('a command that is no write', () => {
       writes: ['kubectl exec a -- rm /usr/share/nginx/html/index.html'],
     })
 
-    expect(cards).toEqual([
-      '- | $ exec rm index.html | -',
-      'kubelet | pod a: not Ready | MODIFIED',
-    ])
+    expect(cards).toEqual(['- | $ exec rm index.html | -', 'kubelet | pod a: not Ready | MODIFIED'])
   })
 
   it.each([

@@ -104,10 +104,7 @@ it('credits the API server with what a request makes it write elsewhere', async 
     setup: ['kubectl create quota q --hard=pods=1'],
     writes: ['kubectl run a --image=nginx'],
   })
-  expect(quota).toEqual([
-    'API server | ResourceQuota q: used.pods: 1 | MODIFIED',
-    'kubectl | pod a: Pending | -',
-  ])
+  expect(quota).toEqual(['API server | ResourceQuota q: used.pods: 1 | MODIFIED', 'kubectl | pod a: Pending | -'])
 
   const backups = await playCards({
     ...BACKUP_WATCH,

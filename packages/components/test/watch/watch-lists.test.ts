@@ -49,7 +49,9 @@ describe('a panel', () => {
 
     expect(printed.map(({ caption }) => caption)).toEqual([expect.stringContaining('counted 2 of 3 pods')])
     expect(rows[0]).toBe('listed A, B, C Running 3 of 3')
-    expect(rows.filter(row => row.startsWith('>'))).toEqual([expect.stringMatching(/MODIFIED A \[Terminating\].*\[2 of 3\]$/)])
+    expect(rows.filter(row => row.startsWith('>'))).toEqual([
+      expect.stringMatching(/MODIFIED A \[Terminating\].*\[2 of 3\]$/),
+    ])
     expect(rows[2]).toMatch(/^ADDED D Pending.*\[3 of 3\]$/)
   })
 

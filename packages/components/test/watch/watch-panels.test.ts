@@ -43,7 +43,9 @@ function findBoxProblems({ parts }: StepDrawing, [w, h]: readonly [number, numbe
     return parts.find(part => part.id === outerId) ?? { x: 0, y: 0, w, h }
   }
   const outside = parts.filter(part => !isInside(part, findOuter(part.id)))
-  const overflowing = parts.filter(part => listTexts(part).some(({ left, right }) => left < part.x || right > part.x + part.w + 1))
+  const overflowing = parts.filter(part =>
+    listTexts(part).some(({ left, right }) => left < part.x || right > part.x + part.w + 1),
+  )
 
   return [...outside.map(({ id }) => `${id} is outside`), ...overflowing.map(({ id }) => `${id} overflows`)]
 }
@@ -87,14 +89,18 @@ describe('the layout', () => {
 
 it('folds any items without losing one, and keeps the most important', () => {
   const item = fc.record({ priority: fc.nat(5), size: fc.integer({ min: 1, max: 2 }) })
-  const property = fc.property(fc.array(item, { minLength: 1, maxLength: 30 }), fc.integer({ min: 4, max: 9 }), (items, room) => {
-    const folded = foldItems(items, { room, foldSize: 1 })
-    const highest = Math.min(...items.map(({ priority }) => priority))
+  const property = fc.property(
+    fc.array(item, { minLength: 1, maxLength: 30 }),
+    fc.integer({ min: 4, max: 9 }),
+    (items, room) => {
+      const folded = foldItems(items, { room, foldSize: 1 })
+      const highest = Math.min(...items.map(({ priority }) => priority))
 
-    expect(folded.flat()).toEqual(items)
-    expect(sum(folded.map(entry => (Array.isArray(entry) ? 1 : entry.size)))).toBeLessThanOrEqual(room)
-    expect(folded).toContain(items.findLast(({ priority }) => priority === highest))
-  })
+      expect(folded.flat()).toEqual(items)
+      expect(sum(folded.map(entry => (Array.isArray(entry) ? 1 : entry.size)))).toBeLessThanOrEqual(room)
+      expect(folded).toContain(items.findLast(({ priority }) => priority === highest))
+    },
+  )
 
   fc.assert(property)
 })
@@ -106,7 +112,9 @@ describe('the last page', () => {
       writes: [`kubectl run crash --image=busybox -- sh -c 'sleep 5; exit 1'`, 'sleep 60'],
     })
 
-    expect(rows!.join('; ')).toMatch(/^ADDED crash Pending.*… \d+ more.*\[Error\].*\[CrashLoopBackOff\].*\[Running\] \[\d\]/)
+    expect(rows!.join('; ')).toMatch(
+      /^ADDED crash Pending.*… \d+ more.*\[Error\].*\[CrashLoopBackOff\].*\[Running\] \[\d\]/,
+    )
   })
 
   it('has the endpoints before and after a selector switch', async () => {
@@ -139,8 +147,15 @@ describe('the last page', () => {
   })
 
   it('has each of a Job’s completions', async () => {
-    const template = { spec: { restartPolicy: 'Never', containers: [{ name: 'a', image: 'busybox', command: ['date'] }] } }
-    const job = { apiVersion: 'batch/v1', kind: 'Job', metadata: { name: 'backup' }, spec: { completions: 2, template } }
+    const template = {
+      spec: { restartPolicy: 'Never', containers: [{ name: 'a', image: 'busybox', command: ['date'] }] },
+    }
+    const job = {
+      apiVersion: 'batch/v1',
+      kind: 'Job',
+      metadata: { name: 'backup' },
+      spec: { completions: 2, template },
+    }
     const [, jobs] = await playRows({
       watchers: [{ name: 'pods' }, { name: 'jobs', resource: 'jobs' }],
       files: { 'job.json': JSON.stringify(job) },
@@ -183,7 +198,10 @@ it('plays a component’s write, then its revision, its event and the rows', asy
 })
 
 it('stops a refused request at the API server', async () => {
-  const [step] = await drawSteps({ watchers: [{ name: 'alice' }], writes: ['! kubectl run a --image=nginx --as=alice'] })
+  const [step] = await drawSteps({
+    watchers: [{ name: 'alice' }],
+    writes: ['! kubectl run a --image=nginx --as=alice'],
+  })
   const [write, api] = ['write/0', 'api'].map(id => step!.parts.find(part => part.id === id)!)
 
   expect(step!.altText).toContain('403 Forbidden')
@@ -192,7 +210,10 @@ it('stops a refused request at the API server', async () => {
 
 it('prints every event of a watch whose last page has no room for them, on few pages', async () => {
   const keys = Array.from({ length: 12 }, (_, index) => `key-${index}`)
-  const steps = await drawSteps({ watchers: [{ name: 'A', prefix: '' }], writes: keys.map(key => `etcdctl put ${key} 1`) })
+  const steps = await drawSteps({
+    watchers: [{ name: 'A', prefix: '' }],
+    writes: keys.map(key => `etcdctl put ${key} 1`),
+  })
   const printed = steps.filter(({ isPrinted }) => isPrinted)
 
   expect(printed).toHaveLength(2)

@@ -36,7 +36,11 @@ describe('a rolling update', () => {
   it('gives each change of size a step, and status updates the rest', async () => {
     const charts = await listCharts({ watchers: [SETS], setup: [createDeployment(2)], writes: [SET_IMAGE] })
 
-    expect(charts.flatMap(({ columns, current }) => cards[current.first]!.changes)).toEqual([
+    expect(
+      charts
+        .map(({ cards }) => cards.find(({ isNew }) => isNew)!)
+        .map(({ subject, details }) => ({ subject, change: details[0] })),
+    ).toEqual([
       { subject: 'Deployment tea', change: 'image: nginx:1.28' },
       { subject: 'new ReplicaSet', change: 'replicas: 1' },
       { subject: 'new ReplicaSet', change: 'Ready: 0 → 1' },
@@ -132,9 +136,7 @@ it.each([
   ['deployments', 'kubectl rollout restart deployment/tea', 'restartedAt'],
 ])('shortens a long change to %s', async (resource, command, change) => {
   const setup = [createDeployment(2), 'kubectl expose deployment tea --port=80']
-  expect((await playCards({ resource, watchers: [PODS], setup, writes: [command] })).join()).toContain(
-    `: ${change} |`,
-  )
+  expect((await playCards({ resource, watchers: [PODS], setup, writes: [command] })).join()).toContain(`: ${change} |`)
 })
 
 it.each([
@@ -226,10 +228,7 @@ describe('a write without a revision', () => {
 
   it('follows the revisions of a command that fails halfway', async () => {
     const cards = await playCards({ ...input, writes: ['! kubectl create -f two.yaml'] })
-    expect(cards).toEqual([
-      'kubectl | ConfigMap new: created | ADDED',
-      expect.stringContaining('409 AlreadyExists'),
-    ])
+    expect(cards).toEqual(['kubectl | ConfigMap new: created | ADDED', expect.stringContaining('409 AlreadyExists')])
   })
 })
 

@@ -55,7 +55,14 @@ function listCards({ revisions = [], history = [], noRevision }: ReleasedChart):
   const cards = groups.map(({ counts, firstRevision, lastRevision, label, isNew }): WatchCard => {
     const numbers = [...new Set([firstRevision, lastRevision])]
     const details = [counts.map(formatCount).join(', ')]
-    return { id: String(lastRevision), kind: 'revision', revisions: numbers, subject: label, details, isHighlighted: isNew }
+    return {
+      id: String(lastRevision),
+      kind: 'revision',
+      revisions: numbers,
+      subject: label,
+      details,
+      isHighlighted: isNew,
+    }
   })
 
   if (noRevision) {
@@ -76,10 +83,12 @@ function listRows({ event, eventCount, events, missReason, resumesFrom }: Releas
     return { id, kind: 'event', label: formatCount(count), text, cells: [], revision, isNew: true, isHighlighted: true }
   })
 
-  if (eventCount! > 1) return [{ ...notice, kind: 'fold', label: createPhrase('folded', { count: eventCount! - 1 }) }, ...rows]
+  if (eventCount! > 1)
+    return [{ ...notice, kind: 'fold', label: createPhrase('folded', { count: eventCount! - 1 }) }, ...rows]
   if (rows.length > 0) return rows
   if (missReason === 'offline') return [{ ...notice, label: createPhrase('offline') }]
-  if (resumesFrom === undefined) return missReason || eventCount === 0 ? [{ ...notice, text: createPhrase('no-events') }] : []
+  if (resumesFrom === undefined)
+    return missReason || eventCount === 0 ? [{ ...notice, text: createPhrase('no-events') }] : []
 
   return [{ ...notice, label: createPhrase('resumed'), text: createPhrase('after', { revision: String(resumesFrom) }) }]
 }
@@ -100,6 +109,12 @@ export function convertCommandWatch(frame: SceneFrame): SceneFrame {
 
   const { command, watchers } = released
   const panels = watchers.map(watcher => convertWatcher(watcher, Math.floor(ROW_LINES / watchers.length)))
-  const chart: WatchPanelsChart = { type: 'watch-panels', apiServer: 'running', command, cards: listCards(released), panels }
+  const chart: WatchPanelsChart = {
+    type: 'watch-panels',
+    apiServer: 'running',
+    command,
+    cards: listCards(released),
+    panels,
+  }
   return { ...frame, chart }
 }

@@ -18,12 +18,16 @@ const COMMANDS: Readonly<Record<string, string>> = {
 }
 
 function describeWatch({ key, isPrefix }: EtcdWatcher): Text {
-  return key ? createPhrase('watched', { scope: createPhrase(isPrefix ? 'prefix' : 'key'), name: key }) : createPhrase('all-keys')
+  return key
+    ? createPhrase('watched', { scope: createPhrase(isPrefix ? 'prefix' : 'key'), name: key })
+    : createPhrase('all-keys')
 }
 
 /** A replayed event may have no card, so then the rows have their revisions. */
 function listEvents(deliveries: readonly EtcdDelivery[], step: number, hasRevisions: boolean): StoryRow[] {
-  const events = deliveries.flatMap(({ events, request }) => events.map(event => ({ ...event, isResponse: request !== undefined })))
+  const events = deliveries.flatMap(({ events, request }) =>
+    events.map(event => ({ ...event, isResponse: request !== undefined })),
+  )
 
   return events
     .sort((a, b) => a.revision - b.revision)
@@ -42,18 +46,31 @@ function listRequests(deliveries: readonly EtcdDelivery[], step: number): StoryR
     .map(({ startRevision, isResume, error }) => {
       const params = { revision: String(startRevision) }
       if (error)
-        return createNotice(step, createPanelPhrase('canceled'), createPanelPhrase('is-compacted', params), { kind: 'error', isResponse: true })
+        return createNotice(step, createPanelPhrase('canceled'), createPanelPhrase('is-compacted', params), {
+          kind: 'error',
+          isResponse: true,
+        })
 
-      return createNotice(step, createPanelPhrase(isResume ? 'resumed' : 'opened'), createPanelPhrase('from', params), { isResponse: true })
+      return createNotice(step, createPanelPhrase(isResume ? 'resumed' : 'opened'), createPanelPhrase('from', params), {
+        isResponse: true,
+      })
     })
 }
 
-function listStepRows(etcdStep: EtcdStep, deliveries: readonly EtcdDelivery[], step: number, hasRevisions: boolean): StoryRow[] {
+function listStepRows(
+  etcdStep: EtcdStep,
+  deliveries: readonly EtcdDelivery[],
+  step: number,
+  hasRevisions: boolean,
+): StoryRow[] {
   const { action, revision, changes } = etcdStep
   const rows = [...listRequests(deliveries, step), ...listEvents(deliveries, step, hasRevisions)]
   if (rows.length > 0 || action.type === 'watch' || deliveries.every(({ state }) => state === 'canceled')) return rows
 
-  if (deliveries.some(({ state, isMatch }) => state === 'offline' && isMatch) || deliveries.every(({ state }) => state !== 'open')) {
+  if (
+    deliveries.some(({ state, isMatch }) => state === 'offline' && isMatch) ||
+    deliveries.every(({ state }) => state !== 'open')
+  ) {
     const items = deliveries.some(({ isMatch }) => isMatch) ? [String(revision)] : []
     return [createNotice(step, createPanelPhrase('offline'), '', { run: { key: 'missed', items } })]
   }
@@ -68,7 +85,10 @@ export function listKeyPanels(watchers: readonly EtcdWatcher[], steps: readonly 
 
   return Array.from(new Set(watchers.map(({ name }) => name)), name => {
     const isOwn = (_: unknown, index: number) => watchers[index]!.name === name
-    const subject = watchers.filter(isOwn).map(describeWatch).reduce((first, last) => createWatchPhrase('parts', { first, last }))
+    const subject = watchers
+      .filter(isOwn)
+      .map(describeWatch)
+      .reduce((first, last) => createWatchPhrase('parts', { first, last }))
     const rows = steps.flatMap((step, index) => listStepRows(step, step.deliveries.filter(isOwn), index, hasRevisions))
     const headers = ['KEY', 'VALUE', ...(hasRevisions ? ['REVISION'] : [])]
 

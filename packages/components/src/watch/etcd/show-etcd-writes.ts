@@ -42,10 +42,15 @@ function createCard(step: EtcdStep, index: number, recording: EtcdRecording): St
   if (changes.length === 0) return []
 
   const card = { step: index, priority: PRIORITY.essential, ...describeChanges(changes) }
-  if (step.changes.length === 0) return [{ ...card, kind: step.action.type === 'failure' ? 'failure' : 'command', revisions: [] }]
+  if (step.changes.length === 0)
+    return [{ ...card, kind: step.action.type === 'failure' ? 'failure' : 'command', revisions: [] }]
 
-  const compaction = recording.steps.findIndex(({ action }) => action.type === 'compact' && action.revision > step.revision)
-  return [{ ...card, kind: 'revision', revisions: [step.revision], compactedAt: compaction < 0 ? undefined : compaction }]
+  const compaction = recording.steps.findIndex(
+    ({ action }) => action.type === 'compact' && action.revision > step.revision,
+  )
+  return [
+    { ...card, kind: 'revision', revisions: [step.revision], compactedAt: compaction < 0 ? undefined : compaction },
+  ]
 }
 
 /** The commands that would open the step's watches. */

@@ -112,7 +112,11 @@ function routeEvents(context: ArrowContext, beat: Beat, source: CardLayout | und
   const arrows = rows.flatMap((panelRows, panel) =>
     panelRows.filter(isDelivered).map(({ row, firstLine }): Arrow => {
       const y = firstLine.y + firstLine.h / 2
-      const route: Point[] = [[lane, startY ?? y], [lane, y], [firstLine.x, y]]
+      const route: Point[] = [
+        [lane, startY ?? y],
+        [lane, y],
+        [firstLine.x, y],
+      ]
       return { id: `event/${panel}/${row.id}`, stage: 'send', hue: row.kind === 'error' ? 'failure' : hue, route }
     }),
   )

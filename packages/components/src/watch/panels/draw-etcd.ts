@@ -115,7 +115,8 @@ function drawCard(canvas: ChartCanvas, { card, box, lines }: CardLayout): Shape[
   const left = box.x + PADDING
   const width = box.w - 2 * PADDING
   const top = box.y + (paint.box ? CARD_SPACING.padding / 2 : 0)
-  const getLineBox = (line: number, count = 1, w = width) => createBox(left, top + line * LINE_HEIGHT, w, count * LINE_HEIGHT)
+  const getLineBox = (line: number, count = 1, w = width) =>
+    createBox(left, top + line * LINE_HEIGHT, w, count * LINE_HEIGHT)
 
   const subjectStyle: LabelStyle = { ...(card.kind === 'fold' ? TEXT_STYLE : SUBJECT_STYLE), fill: paint.subject }
   const subjectBox = getLineBox(0, lines[0], width - measureNumber(card))

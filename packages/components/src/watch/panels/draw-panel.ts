@@ -53,7 +53,8 @@ export function layOutRows(panel: Panel, layout: PanelLayout): RowLayout[] {
 
 /** `… 4 more`, or `… 4` if the title would be cut. */
 function fitFold({ name, watches, fold }: Panel, width: number, isTall: boolean): string | undefined {
-  const others = measureLabel(name, { ...NAME_STYLE, size: MIN_SIZE }) + (isTall ? 0 : measureLabel(watches, TEXT_STYLE))
+  const others =
+    measureLabel(name, { ...NAME_STYLE, size: MIN_SIZE }) + (isTall ? 0 : measureLabel(watches, TEXT_STYLE))
   const fits = others + measureLabel(fold ?? '', TEXT_STYLE) + 2 * COLUMN_GAP <= width
 
   return fits ? fold : fold?.replace(RE_TRAILING_WORDS, '')
@@ -74,7 +75,9 @@ function drawTitle(canvas: ChartCanvas, panel: Panel, layout: PanelLayout): Shap
   const measureWatches = (text: string) => (isTall ? 0 : measureLabel(text, TEXT_STYLE) + COLUMN_GAP)
   const fullNameWidth = measureLabel(panel.name, NAME_STYLE)
 
-  const hasRoom = isTall ? measureLabel(fullWatches, TEXT_STYLE) <= box.w - 2 * INDENT : fullNameWidth + measureWatches(fullWatches) <= width
+  const hasRoom = isTall
+    ? measureLabel(fullWatches, TEXT_STYLE) <= box.w - 2 * INDENT
+    : fullNameWidth + measureWatches(fullWatches) <= width
   const watches = hasRoom ? fullWatches : panel.watches
   const nameWidth = Math.min(fullNameWidth, Math.max(width - measureWatches(watches), width * MIN_NAME_SHARE))
 
@@ -155,12 +158,15 @@ function drawRow(rowLayout: RowLayout, panel: Panel, layout: PanelLayout, eventC
   if (namesObjects(row)) {
     const noteWidth = sideNote ? Math.min(measureLabel(sideNote, noteStyle), box.w / 2) : -COLUMN_GAP
     shapes.push(...drawObject(rowLayout, panel, layout, end - noteWidth - COLUMN_GAP))
-    if (sideNote) shapes.push(createLabel(end, baseline, sideNote, { ...noteStyle, anchor: 'end', maxWidth: noteWidth }))
+    if (sideNote)
+      shapes.push(createLabel(end, baseline, sideNote, { ...noteStyle, anchor: 'end', maxWidth: noteWidth }))
   } else if (row.text) {
     const text = sideNote ?? row.text
     const left = box.x + getSentenceLeft({ ...row, text }, table)
     const style = row.kind === 'error' || row.isHighlighted ? noteStyle : { ...TEXT_STYLE, fill: soft }
-    shapes.push(...drawFittedText(createBox(left, firstLine.y, end - left, lines.content * lineHeight), [{ text, style }]))
+    shapes.push(
+      ...drawFittedText(createBox(left, firstLine.y, end - left, lines.content * lineHeight), [{ text, style }]),
+    )
   }
 
   if (lines.note === 0) return shapes

@@ -42,7 +42,9 @@ function drawApiServer(canvas: ChartCanvas, { apiServer }: PanelsChart, box: Box
   const style = { size: MIN_SIZE, weight: 700, anchor: 'middle', fill: getColour('kube-apiserver', 'on') } as const
   canvas.add('api', box, [
     drawWindow(box, API_TITLE_HEIGHT, 'kube-apiserver', frame),
-    splitInTwoLines(name).map((text, line) => createLabel(centre, box.y + API_BASELINES[line]!, text, { ...style, maxWidth: box.w })),
+    splitInTwoLines(name).map((text, line) =>
+      createLabel(centre, box.y + API_BASELINES[line]!, text, { ...style, maxWidth: box.w }),
+    ),
     isStopped ? createCross(centre, box.y + CROSS.offset, CROSS.radius) : [],
   ])
 }
@@ -87,7 +89,8 @@ export function drawWatchPanels(canvas: ChartCanvas, chart: PanelsChart, frames:
   drawArrows({ canvas, chart, layout, cards, rows, beats })
 }
 
-const joinWords = (words: readonly (string | false | undefined)[], separator = ' ') => words.filter(Boolean).join(separator)
+const joinWords = (words: readonly (string | false | undefined)[], separator = ' ') =>
+  words.filter(Boolean).join(separator)
 
 /** The command, etcd's cards and each panel's rows as text, one per line. */
 export function describeWatchPanels({ banner, command, cards, panels }: PanelsChart, translate: Translate): string {
@@ -96,7 +99,10 @@ export function describeWatchPanels({ banner, command, cards, panels }: PanelsCh
     const number = formatRevisions(card)
     const revision = number && `${translate({ key: 'scene.chart.revision-heading' })} ${number}`
     const by = writer && kind === 'revision' && translate({ key: 'scene.chart.by', params: { name: writer.name } })
-    return joinWords([revision, subject, ...details, by, isCompacted && translate({ key: 'scene.timeline.compacted' })], ', ')
+    return joinWords(
+      [revision, subject, ...details, by, isCompacted && translate({ key: 'scene.timeline.compacted' })],
+      ', ',
+    )
   }
 
   const panelLines = panels.map(({ name, watches, rows, fold }) => {
@@ -107,7 +113,10 @@ export function describeWatchPanels({ banner, command, cards, panels }: PanelsCh
     return `${name} (${watches}): ${joinWords([fold, ...texts], '. ')}.`
   })
 
-  return joinWords([banner, command, cards.length > 0 && `etcd: ${cards.map(describeCard).join('. ')}.`, ...panelLines], '\n')
+  return joinWords(
+    [banner, command, cards.length > 0 && `etcd: ${cards.map(describeCard).join('. ')}.`, ...panelLines],
+    '\n',
+  )
 }
 
 function listEssentialIds({ cards, panels }: PanelsChart): string[] {
@@ -116,18 +125,16 @@ function listEssentialIds({ cards, panels }: PanelsChart): string[] {
   )
 }
 
-/** The last step, and the last to show any essential row or card that no later page has. */
+/** A step is printed if it is the last, or the last to show an essential row or card that is on no page yet. */
 export function selectWatchPages(frames: readonly LocalizedFrame[]): LocalizedFrame[] {
-  const printedIds = new Set<string>()
-  const pages: LocalizedFrame[] = []
+  const idsByStep = frames.map(frame => listCharts([frame]).flatMap(listEssentialIds))
+  const printedIds: string[] = []
 
-  for (const frame of frames.toReversed()) {
-    const ids = listCharts([frame]).flatMap(listEssentialIds)
-    if (pages.length > 0 && ids.every(id => printedIds.has(id))) continue
+  return frames.filter((_, step) => {
+    const elsewhere = new Set([...printedIds, ...idsByStep.slice(step + 1).flat()])
+    const isNeeded = step === frames.length - 1 || idsByStep[step]!.some(id => !elsewhere.has(id))
 
-    pages.unshift(frame)
-    for (const id of ids) printedIds.add(id)
-  }
-
-  return pages
+    if (isNeeded) printedIds.push(...idsByStep[step]!)
+    return isNeeded
+  })
 }

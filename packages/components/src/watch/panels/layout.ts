@@ -104,7 +104,12 @@ function layOutPhone(charts: readonly PanelsChart[], width: number): PanelsLayou
   const top = measureCommands(commands, width)
   const innerWidth = width - 2 * gutter
 
-  const etcd = createBox(gutter, top, innerWidth, Math.max(...charts.map(chart => measureCardsHeight(chart, innerWidth))))
+  const etcd = createBox(
+    gutter,
+    top,
+    innerWidth,
+    Math.max(...charts.map(chart => measureCardsHeight(chart, innerWidth))),
+  )
   const api = createBox(MARGIN, etcd.y + etcd.h + gap, width - 2 * MARGIN, apiServer ? PHONE.apiHeight : 0)
 
   let y = api.y + (apiServer ? api.h + gap : 0)

@@ -139,7 +139,12 @@ export function layOutWatch(canvas: ChartCanvas, steps: readonly WatchStep[]): W
   const columns = layOutColumns(canvas, steps)
   const { etcd, apiServer } = columns
   const left = etcd.x + etcd.w
-  const etcdStream = createBox(left, getBottom(etcd) - ETCD_STREAM.marginBottom - ETCD_STREAM.h, apiServer.x - left, ETCD_STREAM.h)
+  const etcdStream = createBox(
+    left,
+    getBottom(etcd) - ETCD_STREAM.marginBottom - ETCD_STREAM.h,
+    apiServer.x - left,
+    ETCD_STREAM.h,
+  )
   const cache = createBox(apiServer.x + CACHE.left, getMiddleY(etcdStream) - CACHE.h / 2, CACHE.w, CACHE.h)
 
   return { ...columns, cache, etcdStream, ...layOutRows(canvas, steps, apiServer) }

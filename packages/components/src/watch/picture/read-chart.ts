@@ -57,7 +57,9 @@ export function readWatchStep({ chart, messages = [] }: LocalizedFrame): WatchSt
     etcdKey,
     fanOut,
     closeUp,
-    stored: revisions.map(({ number, node }, index) => (node && index === revisions.length - 1 ? { number, node, pod } : { number })),
+    stored: revisions.map(({ number, node }, index) =>
+      node && index === revisions.length - 1 ? { number, node, pod } : { number },
+    ),
     cacheState: getCacheState(chart),
     watchers: watchers.map(({ id, program, selector, event }) => ({
       id,

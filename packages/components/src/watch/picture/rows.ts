@@ -70,10 +70,7 @@ function drawShutGate({ canvas }: WatchContext, stream: Box, node: string): Shap
 }
 
 /** It is just above its stream, and rises to make room for a token. It is highlighted if it converts the event. */
-function drawSelector(
-  { canvas, times }: WatchContext,
-  { id, selector, boxes, event, isConverted, sentAt }: Row,
-): void {
+function drawSelector({ canvas, times }: WatchContext, { id, selector, boxes, event, isConverted, sentAt }: Row): void {
   if (selector === undefined) return
 
   const rise = boxes.stream.y - SELECTOR_GAP - (boxes.selector.y + boxes.selector.h)

@@ -49,7 +49,10 @@ function drawPodRevision(box: Box, { number, node = '' }: StoredRevision, pod: s
 
   return [
     fillBox(box, { fill: getColour('etcd') }),
-    createLabel(box.x + 2 * CARD.padding, box.y + POD_CARD.baseline, String(number), { ...style, size: POD_CARD.numberSize }),
+    createLabel(box.x + 2 * CARD.padding, box.y + POD_CARD.baseline, String(number), {
+      ...style,
+      size: POD_CARD.numberSize,
+    }),
     ...drawPodMark(box.x + box.w - POD_CARD.inset, box.y + POD_CARD.middle, POD_CARD.radius, pod, true),
     centreLabel(noteBox, node, { ...style, size: 22 }),
   ]

@@ -105,12 +105,6 @@ function splitLastStep(context: CommandContext, steps: SelectedStep[]): Selected
   return optional >= 0 ? split.toSpliced(optional, 1) : joinNarrowest(split)
 }
 
-/** Whether the last step is about the command's outcome, and not just about its last write. */
-export function endsWithOutcome(write: RecordedWrite): boolean {
-  const last = foldRevisions(write).at(-1)
-  return last !== undefined && listOutcome(last, write).length > 0
-}
-
 export function chooseSteps(context: CommandContext): SelectedStep[] {
   const folds = foldRevisions(context.write)
   const last = folds.at(-1)

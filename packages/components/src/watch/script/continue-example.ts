@@ -65,7 +65,11 @@ export function startExample(cluster: Simulation): { clients: WatchClient[]; sta
     command: '',
     earlierRevisions: revisions.filter(({ number }) => number <= boundRevision),
     revisions: revisions.filter(({ number }) => number > boundRevision),
-    watchers: clients.map(client => ({ ...client, resumes: false, received: { before: 0, after: client.responses.length } })),
+    watchers: clients.map(client => ({
+      ...client,
+      resumes: false,
+      received: { before: 0, after: client.responses.length },
+    })),
     replicaSets: list<Stored<ReplicaSet>>(cluster, 'replicasets').map(object => ({ number: 0, type: 'ADDED', object })),
     warnings: [],
     time: Math.round(cluster.now),
@@ -76,7 +80,10 @@ export function startExample(cluster: Simulation): { clients: WatchClient[]; sta
 /** The generated names of all pods so far, by the talk's letter. */
 export function mapPodLetters({ trace }: Simulation): Map<string, string> {
   const names = new Set(trace.flatMap(({ summary }) => (summary.resource === 'pods' ? (summary.name ?? []) : [])))
-  const entries = Array.from(names, String).map((name): [string, string] => [getPodLetter(name.split('-').at(-1)!), name])
+  const entries = Array.from(names, String).map((name): [string, string] => [
+    getPodLetter(name.split('-').at(-1)!),
+    name,
+  ])
 
   return new Map(entries.filter(([letter, name]) => !name.endsWith(letter)))
 }

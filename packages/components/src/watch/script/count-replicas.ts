@@ -19,11 +19,7 @@ function seesAllReplicas({ labelSelector, fieldSelector }: Watcher, { spec }: St
 }
 
 /** Returns the UID of the ReplicaSet that a client counts for: the only one that ever wants pods in its namespace. */
-function findCountedSet(
-  input: WatchInput,
-  recording: readonly RecordedWrite[],
-  client: string,
-): string | undefined {
+function findCountedSet(input: WatchInput, recording: readonly RecordedWrite[], client: string): string | undefined {
   const watcher = input.watchers.find(({ name, resource }) => name === client && resource === 'pods')
   if (!watcher || identifyComponent(client, input.watchers)?.by !== 'replicaset-controller') return undefined
 
@@ -38,8 +34,14 @@ function findCountedSet(
 }
 
 /** Returns undefined if the ReplicaSet doesn't exist at that revision, or is being deleted. */
-function findReplicaSet(recording: readonly RecordedWrite[], uid: string, revision: number): Stored<ReplicaSet> | undefined {
-  const versions = recording.flatMap(({ replicaSets = [] }, index) => replicaSets.filter(({ number }) => number > 0 || index === 0))
+function findReplicaSet(
+  recording: readonly RecordedWrite[],
+  uid: string,
+  revision: number,
+): Stored<ReplicaSet> | undefined {
+  const versions = recording.flatMap(({ replicaSets = [] }, index) =>
+    replicaSets.filter(({ number }) => number > 0 || index === 0),
+  )
   const latest = versions.findLast(({ number, object }) => number <= revision && object.metadata.uid === uid)
 
   return latest?.type === 'DELETED' || latest?.object.metadata.deletionTimestamp ? undefined : latest?.object
@@ -73,14 +75,21 @@ export function createReplicaCounter(
     const replicaSet = findReplicaSet(recording, uid, revision)
     if (!replicaSet) return undefined
 
-    const cache = replayResponses('Pod', responses.filter((response, index) => index === 0 || response.revision <= revision))
+    const cache = replayResponses(
+      'Pod',
+      responses.filter((response, index) => index === 0 || response.revision <= revision),
+    )
     const replicas = [...cache.values()].filter(pod => isKind(pod, 'Pod') && isReplica(pod, replicaSet))
     return { current: replicas.length, desired: replicaSet.spec.replicas! }
   }
 }
 
 /** The count that the ReplicaSet controller's panel shows after a revision, if there is one. */
-export function countReplicas(input: WatchInput, recording: readonly RecordedWrite[], revision: number): ReturnType<ReplicaCounter> {
+export function countReplicas(
+  input: WatchInput,
+  recording: readonly RecordedWrite[],
+  revision: number,
+): ReturnType<ReplicaCounter> {
   const counters = input.watchers.map(({ name }) => createReplicaCounter(input, recording, name))
   return counters.find(Boolean)?.(revision)
 }

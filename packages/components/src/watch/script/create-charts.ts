@@ -3,7 +3,15 @@ import type { Phrase, Text, WatchCard, WatchPanel, WatchPanelsChart, WatchRow } 
 import type { Folded } from './fold-items.ts'
 import type { StoryCard, StoryPanel, StoryRow, WatchStory } from './watch-story.ts'
 import { sum } from '#compiler/sum'
-import { GAP, measureBody, measureCard, measureTitle, MIN_ROW_HEIGHT, PANEL_PADDING, TITLE_HEIGHT } from '../panels/sizes.ts'
+import {
+  GAP,
+  measureBody,
+  measureCard,
+  measureTitle,
+  MIN_ROW_HEIGHT,
+  PANEL_PADDING,
+  TITLE_HEIGHT,
+} from '../panels/sizes.ts'
 import { foldItems, PRIORITY } from './fold-items.ts'
 import { BEFORE, createNotice, createPanelPhrase, estimateText } from './watch-story.ts'
 
@@ -24,7 +32,13 @@ function describeRun({ key, items }: NonNullable<StoryRow['run']>): Phrase {
   const isShort = items.length <= MAX_RUN_ITEMS[key] && list.length <= LENGTH.run && items[0] !== items[1]
   const isListed = String(items.length === 1 || isShort)
 
-  return createPanelPhrase(key, { count: items.length, list, first: items[0] ?? '', last: items.at(-1) ?? '', isListed })
+  return createPanelPhrase(key, {
+    count: items.length,
+    list,
+    first: items[0] ?? '',
+    last: items.at(-1) ?? '',
+    isListed,
+  })
 }
 
 /** A panel that has got nothing so far says so once. */
@@ -36,14 +50,18 @@ function listStepRows({ rows, isOffline }: StoryPanel, step: number): StepRow[] 
 
     const last = merged.at(-1)
     if (!row.run || last?.run?.key !== row.run.key) merged.push({ ...row, id: String(index) })
-    else merged.splice(-1, 1, { ...row, id: last.id, run: { ...row.run, items: [...last.run.items, ...row.run.items] } })
+    else
+      merged.splice(-1, 1, { ...row, id: last.id, run: { ...row.run, items: [...last.run.items, ...row.run.items] } })
   }
 
   const worded = merged.map(row => (row.run ? { ...row, text: describeRun(row.run) } : row))
   const others = worded.filter(({ run }) => run?.key !== 'silence')
   if (isOffline[step] || others.some(row => row.step !== BEFORE || row.kind === 'event')) return worded
 
-  return [...others, { ...createNotice(BEFORE, '', createPanelPhrase('no-events')), priority: PRIORITY.outcome, id: 'none' }]
+  return [
+    ...others,
+    { ...createNotice(BEFORE, '', createPanelPhrase('no-events')), priority: PRIORITY.outcome, id: 'none' },
+  ]
 }
 
 function countRowLines(rows: readonly StoryRow[]): number {
@@ -132,7 +150,10 @@ function createPanel(story: WatchStory, panel: StoryPanel, size: PanelSize, step
     const { id, kind, label, text, cells, revision, note, priority } = entry.row
     const state = { isNew: entry.row.step === step, isHighlighted: isHighlighted(entry.row) }
     const isEssential = priority <= PRIORITY.essential && entry.row.step !== BEFORE
-    const placement = { isNoteBelow: entry.size > 1, followsGap: freeFolds === 'all' && Array.isArray(folded[index - 1]) }
+    const placement = {
+      isNoteBelow: entry.size > 1,
+      followsGap: freeFolds === 'all' && Array.isArray(folded[index - 1]),
+    }
     rows.push({ id, kind, label, text, cells, revision, note, isEssential, ...placement, ...state })
   }
 

@@ -50,9 +50,11 @@ function nameObject({ printer, watch, needsKind }: WatchTable, object: Unstructu
 /** Drops the last columns while the rows are too long for a slide. */
 export function fitColumns(table: WatchTable): WatchTable {
   const objects = table.watch.responses.flatMap(response => response.objects)
-  const measure = (texts: readonly string[]) => Math.min(Math.max(0, ...texts.map(({ length }) => length)), LENGTH.column) + LENGTH.gap
+  const measure = (texts: readonly string[]) =>
+    Math.min(Math.max(0, ...texts.map(({ length }) => length)), LENGTH.column) + LENGTH.gap
 
-  const room = LENGTH.row - measure(objects.map(object => nameObject(table, object) ?? '')) - (table.getCount ? LENGTH.count : 0)
+  const room =
+    LENGTH.row - measure(objects.map(object => nameObject(table, object) ?? '')) - (table.getCount ? LENGTH.count : 0)
   const lengths = table.columns.map(({ header, getCell }) => measure([header, ...objects.map(getCell)]))
   const columns = table.columns.filter((_, index) => index < MIN_COLUMNS || sum(lengths.slice(0, index + 1)) <= room)
 
@@ -109,7 +111,9 @@ function describeGone(table: WatchTable, objects: readonly Unstructured[]): Text
   const list = names.join(', ')
   const isListed = names.length === objects.length && names.length <= MAX_GONE_NAMES && list.length <= LENGTH.namesAlone
 
-  return objects.length > 0 ? createPanelPhrase('gone', { count: objects.length, list, isListed: String(isListed) }) : undefined
+  return objects.length > 0
+    ? createPanelPhrase('gone', { count: objects.length, list, isListed: String(isListed) })
+    : undefined
 }
 
 /** Objects with the same cells share a row. A later list also says what has changed since the watcher last heard. */
@@ -122,7 +126,9 @@ export function describeList(table: WatchTable, response: WatchResponse, step: n
   const isOmitted = ({ text }: WatchCell, column: number) =>
     text === HIDDEN || (columns[column]!.header === 'NODE' && response.objects.length > MAX_PODS_WITH_NODES)
   const listShownCells = (object: Unstructured) =>
-    listCells(table, object, before.get(getObjectId(object))).map((cell, column) => (isOmitted(cell, column) && !cell.isChanged ? { text: '' } : cell))
+    listCells(table, object, before.get(getObjectId(object))).map((cell, column) =>
+      isOmitted(cell, column) && !cell.isChanged ? { text: '' } : cell,
+    )
 
   const items = response.objects
     .map(object => ({ object, name: nameObject(table, object), cells: listShownCells(object) }))
@@ -136,7 +142,9 @@ export function describeList(table: WatchTable, response: WatchResponse, step: n
   const rows = groups.map((group): StoryRow => {
     const { name, cells } = group[0]!
     const count = group.length
-    const text = name ? group.map(item => item.name).join(', ') : createPanelPhrase('unnamed', { count, kind: watch.kind === 'Pod' ? 'pod' : 'object' })
+    const text = name
+      ? group.map(item => item.name).join(', ')
+      : createPanelPhrase('unnamed', { count, kind: watch.kind === 'Pod' ? 'pod' : 'object' })
     const priority = group.some(({ object }) => changesLater(object)) ? PRIORITY.outcome : PRIORITY.context
     const counts = createCountCells(table, response.revision).map(cell => ({ text: cell.text }))
     return { ...row, priority, text, cells: [...cells, ...counts], count }
@@ -145,5 +153,8 @@ export function describeList(table: WatchTable, response: WatchResponse, step: n
 
   const { dropped } = compareCaches(before, replayResponses(watch.kind, [response]))
   const last = rows.pop() ?? { ...row, text: createPanelPhrase('empty-list'), cells: [] }
-  return [...rows, { ...last, priority: PRIORITY.essential, note: describeGone(table, dropped) }].map(item => ({ ...item, isResponse: true }))
+  return [...rows, { ...last, priority: PRIORITY.essential, note: describeGone(table, dropped) }].map(item => ({
+    ...item,
+    isResponse: true,
+  }))
 }

@@ -1,6 +1,5 @@
 import type { Unstructured } from '#cluster/apiserver'
 import type { Deployment, Endpoints, EndpointSlice, Pod, ReplicaSet, Stored } from '#cluster/objects'
-import type { PodRevision, Revision } from './list-revisions.ts'
 
 interface ObjectsByKind {
   Deployment: Deployment
@@ -15,8 +14,4 @@ export function isKind<K extends keyof ObjectsByKind>(
   kind: K,
 ): object is Stored<ObjectsByKind[K]> {
   return object?.kind === kind
-}
-
-export function isPodRevision(revision: Revision): revision is PodRevision {
-  return isKind(revision.object, 'Pod')
 }

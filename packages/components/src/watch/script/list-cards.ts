@@ -42,7 +42,12 @@ function describeObjects({ printer }: StepContext, revisions: readonly Revision[
 }
 
 /** `revisions` have the same request. */
-function createRevisionCard(context: StepContext, revisions: readonly Revision[], step: number, priority: number): StoryCard {
+function createRevisionCard(
+  context: StepContext,
+  revisions: readonly Revision[],
+  step: number,
+  priority: number,
+): StoryCard {
   const changes = revisions.map(revision => describeCard(context, revision))
   const details = groupBy(changes, change => JSON.stringify(change)).map(([change]) => change!)
 
@@ -52,7 +57,10 @@ function createRevisionCard(context: StepContext, revisions: readonly Revision[]
     priority,
     revisions: revisions.map(({ number }) => number),
     subject: describeObjects(context, revisions),
-    details: details.length > MAX_DETAILS ? [details[0]!, createPanelPhrase('folded', { count: details.length - 1 })] : details,
+    details:
+      details.length > MAX_DETAILS
+        ? [details[0]!, createPanelPhrase('folded', { count: details.length - 1 })]
+        : details,
     writer: findWriter(context.input, revisions[0]!.request),
   }
 }

@@ -67,7 +67,7 @@ function listReceived(turn: Turn, index: number): StoryRow[] {
     if (offlineSince !== undefined)
       return { ...describeEvent(table, response, findStep(turn, 'resume'), revision), isResponse: true }
 
-    const isEarlier = context.write.earlierRevisions?.some(item => item === revision)
+    const isEarlier = context.write.earlierRevisions?.includes(revision)
     return describeEvent(table, response, isEarlier ? BEFORE : findRevisionStep(steps, response.revision), revision)
   })
 }
@@ -90,7 +90,9 @@ function listOffline(turn: Turn): StoryRow[] {
   const createRow = (step: number, items: string[]) => createNotice(step, label, '', { run: { key: 'missed', items } })
 
   const missed = context.write.revisions.filter(({ number, object, previous = object }) =>
-    watches.some(({ selects, offlineSince }) => number > offlineSince! && [object, previous].some(item => selects?.(item))),
+    watches.some(
+      ({ selects, offlineSince }) => number > offlineSince! && [object, previous].some(item => selects?.(item)),
+    ),
   )
   const rows = missed.map(({ number }) => createRow(findRevisionStep(steps, number), [String(number)]))
   return [createRow(findStep(turn), []), ...rows]
@@ -101,7 +103,9 @@ function describeResume(turn: Turn): StoryRow {
   const expired = turn.watches.filter(({ isExpired }) => isExpired)
   const revision = String(Math.min(...(expired.length > 0 ? expired : turn.watches).map(watch => watch.offlineSince!)))
   if (expired.length === 0)
-    return createNotice(step, createPanelPhrase('resumed'), createPanelPhrase('after', { revision }), { isResponse: true })
+    return createNotice(step, createPanelPhrase('resumed'), createPanelPhrase('after', { revision }), {
+      isResponse: true,
+    })
 
   const fields = { kind: 'error', note: createPanelPhrase('restarted'), isResponse: true } as const
   return createNotice(step, '410 Gone', createPanelPhrase('too-old', { revision }), fields)
@@ -131,14 +135,20 @@ function listCommandRows(turn: Turn): StoryRow[] {
   if (first) first.priority = PRIORITY.essential
 
   const restart = listRestart(turn)
-  if (offlineSince !== undefined) return [...restart, ...listOffline(turn), ...(resumes ? [describeResume(turn)] : []), ...received]
+  if (offlineSince !== undefined)
+    return [...restart, ...listOffline(turn), ...(resumes ? [describeResume(turn)] : []), ...received]
 
   const rows = [...restart, ...sortByArrival([...received, ...listResizes(turn)])]
   if (received.length > 0 || restart.length > 0 || !context.write.command) return rows
 
   const lastStep = steps.findLastIndex(step => step.context === context)
   // An action doesn't wait for its effects if a `sleep` follows.
-  if (context.write.action && context.write.action.verb !== 'sleep' && steps[lastStep + 1]?.context.write.action?.verb === 'sleep') return rows
+  if (
+    context.write.action &&
+    context.write.action.verb !== 'sleep' &&
+    steps[lastStep + 1]?.context.write.action?.verb === 'sleep'
+  )
+    return rows
 
   return [...rows, createSilence(lastStep, shortenCommand(context.write.command))]
 }

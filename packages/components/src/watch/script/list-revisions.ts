@@ -1,6 +1,5 @@
 /** Reads etcd's revisions from the watch caches, and the request that caused each from the trace. */
 import type { Unstructured } from '#cluster/apiserver'
-import type { Pod, Stored } from '#cluster/objects'
 import type { Simulation, TracedMessage } from '#cluster/simulation'
 import { getApiServer } from '#cluster/apiserver'
 import { SceneInputError } from '#scenes/input'
@@ -30,8 +29,6 @@ export interface Revision<T = Unstructured> {
   previous?: T
   request: WriteRequest
 }
-
-export type PodRevision = Revision<Stored<Pod>>
 
 /** No request deletes an Event whose lease has expired. */
 const LEASE_EXPIRY: WriteRequest = { client: 'etcd', verb: 'delete', resource: 'events' }

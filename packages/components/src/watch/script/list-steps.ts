@@ -23,7 +23,7 @@ export interface WatchStep {
   /** Those that its caption is about. */
   main: readonly Revision[]
   phase?: WatchPanelsChart['phase']
-  params: Phrase['params']
+  params: NonNullable<Phrase['params']>
 }
 
 /** One step, or two if the command makes no other revision: etcd stores it, then the watchers get it. */

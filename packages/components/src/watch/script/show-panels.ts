@@ -31,7 +31,10 @@ function toStoryStep({ context: { input, write }, main, phase }: WatchStep): Sto
   return { apiServer: isStopped ? 'stopped' : 'running', command, writeIndex: write.index, phase, focus }
 }
 
-export function createStory(input: WatchInput, writes: readonly RecordedWrite[]): { steps: WatchStep[]; story: WatchStory } {
+export function createStory(
+  input: WatchInput,
+  writes: readonly RecordedWrite[],
+): { steps: WatchStep[]; story: WatchStory } {
   const recording = input.hasCaptions || input.continues ? writes : writes.map(omitPeriodicWrites)
   const printer = createObjectPrinter(input, recording)
   const steps = listSteps(recording.map(write => ({ input, write, printer })))

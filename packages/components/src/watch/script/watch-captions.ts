@@ -125,7 +125,9 @@ export function explainError(noRevision: NoRevision): Phrase {
 
 export function explainResume(context: StepContext): Phrase {
   const clients = listClients(context).filter(({ watches }) => watches[0]!.resumes)
-  const hasEvents = String(context.write.watchers.some(({ resumes, received }) => resumes && received.after > received.before))
+  const hasEvents = String(
+    context.write.watchers.some(({ resumes, received }) => resumes && received.after > received.before),
+  )
   const versions = [...new Set(clients.flatMap(({ watches }) => watches.map(({ offlineSince }) => offlineSince)))]
 
   return createPhrase('resumed', {

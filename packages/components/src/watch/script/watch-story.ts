@@ -67,4 +67,3 @@ export function estimateText(text: Text | number): number {
   if (typeof text !== 'object') return String(text).length
   return MESSAGE_LENGTH + sum(Object.values(text.params ?? {}).map(estimateText))
 }
-

@@ -32,15 +32,15 @@ describe('watchers', () => {
     const { cells, captions } = await playEtcdWatch(stripSceneInput('etcd-watch', input as object))
 
     expect(cells).toEqual([
-      [COMPACTED, 'PUT 3', ''],
-      ['canceled', 'PUT 4', ''],
-      ['canceled', 'PUT 5', 'PUT 5'],
+      ['compacted', 'PUT 3', ''],
+      ['', 'PUT 4', 'silence'],
+      ['', 'PUT 5', 'PUT 5'],
     ])
     expect(captions[0]).toContain(COMPACTED)
     expect(captions[1]).toContain('w5 waits for revision 5.')
   })
 
-  it('gives watchers with the same name one lane', async () => {
+  it('gives watchers with the same name one panel', async () => {
     const watchers = [
       { name: 'A', key: 'a' },
       { name: 'A', key: 'b', offline: [2] },

@@ -123,17 +123,19 @@ function drawCell(text: string, cell: Box, style: LabelStyle, isChanged = false,
   return isHighlighted ? drawMarked(HIGHLIGHT.fill, HIGHLIGHT.text) : drawMarked(HIGHLIGHT.fill, ink, MARK.opacity)
 }
 
-/** `right` is where a note beside the row starts. It replaces the cells that it would cover. */
+/** `right` is where a note beside the row starts. That note, or a list's long names, replace the cells that they would cover. */
 function drawObject({ row, firstLine }: RowLayout, panel: Panel, layout: PanelLayout, right: number): Shape[] {
   const { box, table, lineHeight } = layout
   const [name, ...columns] = table.columns.map(({ x, w }) => ({ ...firstLine, x: box.x + x, w }))
   const style = { ...table.style, fill: row.kind === 'list' && !row.isHighlighted ? soft : ink }
-  const nameStyle = { ...style, maxWidth: Math.min(name!.w, right - name!.x) }
+  const nameStyle = { ...style, maxWidth: Math.min(row.kind === 'list' ? Infinity : name!.w, right - name!.x) }
+  const nameEnd = table.isStacked ? 0 : name!.x + Math.min(measureLabel(row.text, style), nameStyle.maxWidth)
 
   const cells = row.cells.flatMap((cell, index) => {
     const text = formatCell(cell, showsHeaders(panel, layout))
     const column = { ...columns[index]!, y: firstLine.y + (table.isStacked ? lineHeight : 0) }
-    const isCovered = column.x + Math.min(measureLabel(text, style), column.w) > right + 1
+    const isCovered =
+      column.x < nameEnd + MARK.padding || column.x + Math.min(measureLabel(text, style), column.w) > right + 1
     return text && !isCovered ? drawCell(text, column, style, cell.isChanged, row.isHighlighted) : []
   })
   return [createLabel(name!.x, getBaseline(firstLine, style.size), row.text, nameStyle), ...cells]

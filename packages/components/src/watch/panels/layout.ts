@@ -40,7 +40,7 @@ export interface PanelsLayout {
   panels: PanelLayout[]
 }
 
-const ETCD_WIDTH = { min: 215, preferred: 250, max: 310 }
+const ETCD_WIDTH = { min: 205, preferred: 250, max: 310 }
 const API = { w: 76, absentWidth: 30, gap: 10 }
 const PHONE = { gutter: 24, apiHeight: 30, gap: 16, lineHeight: 26, bannerLines: 3 }
 const MAX_ROW_HEIGHT = 34
@@ -53,9 +53,11 @@ const listVersions = (charts: readonly PanelsChart[], index: number) => charts.m
 /** etcd gets the width that its cards need, unless the tables need it more. */
 function measureEtcdWidth(charts: readonly PanelsChart[], available: number): number {
   const cards = Math.max(ETCD_WIDTH.min, ...charts.flatMap(chart => chart.cards.map(measureCardWidth)))
-  const tables = Math.max(...charts[0]!.panels.map((_, index) => measureTable(listVersions(charts, index))))
+  const tables = charts[0]!.panels.map((_, index) => measureTable(listVersions(charts, index)))
+  const getRest = (width: 'preferred' | 'min') => available - Math.max(...tables.map(table => table[width]))
+  const narrowest = Math.min(Math.max(getRest('min') - 1, ETCD_WIDTH.min), ETCD_WIDTH.preferred)
 
-  return Math.ceil(Math.min(cards, ETCD_WIDTH.max, Math.max(available - tables, ETCD_WIDTH.preferred)))
+  return Math.floor(Math.min(cards + 1, ETCD_WIDTH.max, Math.max(getRest('preferred'), narrowest)))
 }
 
 function stackPanels(charts: readonly PanelsChart[], area: Box): PanelLayout[] {

@@ -58,15 +58,29 @@ function measureColumns(versions: readonly Panel[], style: LabelStyle, headers =
 
 const measureWithGaps = (widths: readonly number[]) => sum(widths) + widths.length * COLUMN_GAP
 
-/** The width at which a table has small monospaced type. */
-export function measureTable(versions: readonly Panel[]): number {
-  return 2 * INDENT + measureLabels(versions) + measureWithGaps(measureColumns(versions, STYLES[1]!))
+/** Without the names in lists, which can take the place of their cells instead. */
+function measureNarrowColumns(versions: readonly Panel[]): number[] {
+  const shorten = (row: Row) => (row.kind === 'list' ? { ...row, text: '' } : row)
+  return measureColumns(
+    versions.map(panel => ({ ...panel, rows: panel.rows.map(shorten) })),
+    STYLES.at(-1)!,
+  )
+}
+
+/** The widths at which a table has small monospaced type, and at which nothing in it is cut. */
+export function measureTable(versions: readonly Panel[]): { preferred: number; min: number } {
+  const labels = 2 * INDENT + measureLabels(versions)
+
+  return {
+    preferred: labels + measureWithGaps(measureColumns(versions, STYLES[1]!)),
+    min: labels + measureWithGaps(measureNarrowColumns(versions)),
+  }
 }
 
 /** Takes from the widest columns, or else widens the gaps. */
 function placeColumns(needed: readonly number[], left: number, room: number): TableLayout['columns'] {
   let limit = Math.ceil(Math.max(0, ...needed))
-  const limitWidths = () => needed.map(width => Math.min(Math.ceil(width), limit))
+  const limitWidths = () => needed.map(width => Math.min(width, limit))
   while (measureWithGaps(limitWidths()) > room) limit--
 
   const widths = limitWidths()
@@ -85,7 +99,11 @@ export function layOutTable(
   const style = fitting ?? STYLES.at(-1)!
   const table = { width, style, isPhone }
   if (fitting || !isPhone)
-    return { ...table, isStacked: false, columns: placeColumns(measureColumns(versions, style), left, room) }
+    return {
+      ...table,
+      isStacked: false,
+      columns: placeColumns(fitting ? measureColumns(versions, style) : measureNarrowColumns(versions), left, room),
+    }
 
   const [, ...cells] = measureColumns(versions, style, [])
   const name = { x: left + COLUMN_GAP, w: room - COLUMN_GAP }

@@ -23,6 +23,8 @@ const MAX_ROW_LINES = 8
 /** With fewer lines, a note stays beside its row, and folds take no lines of their own. */
 const MIN_LINES = { note: 4, folds: 7 }
 const MAX_PANELS_WITH_HEADERS = 2
+/** Less than the step from one priority to the next. */
+const IN_PANEL_BONUS = 0.5
 const MAX_RUN_ITEMS = { silence: 2, missed: 4 }
 /** In characters. */
 const LENGTH = { title: 46, subject: 23, detail: 29, run: 26 }
@@ -100,6 +102,7 @@ function sizePanels({ panels, steps }: WatchStory, height: number): PanelSize[] 
 
   if (count <= MAX_PANELS_WITH_HEADERS) addHeaders()
   addRowLines(PRIORITY.essential, MIN_LINES.note)
+  addRowLines(PRIORITY.change)
   addRowLines(PRIORITY.context)
   if (count > MAX_PANELS_WITH_HEADERS) addHeaders()
   addRowLines(PRIORITY.routine)
@@ -120,8 +123,12 @@ function foldRows(story: WatchStory, rows: readonly StepRow[], { headers, rowLin
   const { focus } = story.steps[step]!
   const isHighlighted = (row: StoryRow) => focus.includes(row.revision!) || (row.isResponse && row.step === step)
   const outcomes = listOutcomes(rows, story)
+  const latest = rows.findLast(row => outcomes.has(row))
   const getPriority = (row: StepRow) => {
-    if (isHighlighted(row)) return PRIORITY.caption
+    if (row === latest && !isHighlighted(row)) return PRIORITY.essential
+    // Of a new list, one row stays as long as the answer that it follows.
+    if (isHighlighted(row))
+      return row.kind === 'list' && row.priority > PRIORITY.essential ? PRIORITY.outcome : PRIORITY.caption
     return outcomes.has(row) ? Math.min(row.priority, PRIORITY.outcome) : row.priority
   }
 
@@ -181,8 +188,9 @@ function createCards(story: WatchStory, step: number, panels: readonly WatchPane
     revisions.length > 0 ? revisions.some(revision => focus.includes(revision)) : start === step
 
   const items = story.cards.flatMap((card, index) => {
-    const bonus = card.revisions.some(revision => inPanels.has(revision)) ? 0.5 : 0
-    const priority = isHighlighted(card) ? PRIORITY.caption : card.priority - bonus
+    const bonus = card.revisions.some(revision => inPanels.has(revision)) ? IN_PANEL_BONUS : 0
+    const rank = card.step === step ? Math.min(card.priority, PRIORITY.outcome) : card.priority
+    const priority = isHighlighted(card) ? PRIORITY.caption : rank - bonus
     const size = measureCard(card.kind, estimateCardLines(card))
     return card.step <= step ? [{ card, id: String(index), priority, size }] : []
   })

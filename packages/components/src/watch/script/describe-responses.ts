@@ -121,7 +121,10 @@ export function describeList(table: WatchTable, response: WatchResponse, step: n
   const { watch, columns } = table
   const before = getCacheBefore(table, response)
   const changesLater = (object: Unstructured) =>
-    watch.responses.some(({ type, objects }) => type !== 'LIST' && getObjectId(objects[0]!) === getObjectId(object))
+    watch.responses.some(({ type, objects: [later] }) => {
+      if (type === 'LIST' || getObjectId(later!) !== getObjectId(object)) return false
+      return type === 'DELETED' || columns.some(({ hasChanged }) => hasChanged(object, later!))
+    })
 
   const isOmitted = ({ text }: WatchCell, column: number) =>
     text === HIDDEN || (columns[column]!.header === 'NODE' && response.objects.length > MAX_PODS_WITH_NODES)
@@ -133,8 +136,11 @@ export function describeList(table: WatchTable, response: WatchResponse, step: n
   const items = response.objects
     .map(object => ({ object, name: nameObject(table, object), cells: listShownCells(object) }))
     .sort((a, b) => (a.name ?? '').localeCompare(b.name ?? '', 'en', { numeric: true }))
+  // An object that changes later has a row of its own to compare with, unless its name is only a letter.
+  const getGroupKey = ({ object, name, cells }: (typeof items)[number]) =>
+    JSON.stringify([name === undefined, cells, name?.length !== 1 && changesLater(object)])
   const maxLength = columns.length > 0 ? LENGTH.names : LENGTH.namesAlone
-  const groups = groupBy(items, ({ name, cells }) => JSON.stringify([name === undefined, cells])).flatMap(group =>
+  const groups = groupBy(items, getGroupKey).flatMap(group =>
     fillLines(group, line => !line[0]!.name || line.map(({ name }) => name).join(', ').length <= maxLength),
   )
 

@@ -36,7 +36,10 @@ function findWriter({ watchers }: WatchInput, request: WriteRequest): WatchCard[
 function describeObjects({ printer }: StepContext, revisions: readonly Revision[]): string {
   const [first, ...others] = revisions.map(({ object }) => object)
   const names = others.map(printer.getShortName)
-  const isListed = !names.includes(undefined) && names.join(', ').length <= MAX_NAMES_LENGTH
+  const isListed =
+    !names.includes(undefined) &&
+    !names.includes(printer.getShortName(first!)) &&
+    names.join(', ').length <= MAX_NAMES_LENGTH
 
   return isListed ? [printer.getSubject(first!), ...names].join(', ') : `${revisions.length} ${revisions[0]!.resource}`
 }

@@ -67,7 +67,7 @@ function listReceived(turn: Turn, index: number): StoryRow[] {
     if (offlineSince !== undefined)
       return { ...describeEvent(table, response, findStep(turn, 'resume'), revision), isResponse: true }
 
-    const isEarlier = context.write.earlierRevisions?.includes(revision)
+    const isEarlier = context.write.earlierRevisions?.some(({ number }) => number === response.revision)
     return describeEvent(table, response, isEarlier ? BEFORE : findRevisionStep(steps, response.revision), revision)
   })
 }

@@ -54,6 +54,7 @@ export function showPanels(input: WatchInput, writes: readonly RecordedWrite[], 
 
   for (const [index, { context, phase, params }] of steps.entries()) {
     const simplified = index === steps.length - 1 ? createPhrase('skipped') : undefined
-    show(phase ?? 'delivered', params, { simplified, time: context.write.time, chart: charts[index] })
+    const content = { simplified, time: context.write.time, chart: charts[index] }
+    show(phase ?? 'delivered', params, content)
   }
 }

@@ -144,7 +144,9 @@ function drawShapes({ hue, route, isFromPanel, isRefused }: Arrow) {
 
   if (isFromPanel) shapes.push(fillBox(surround(route[0]!, DOT_RADIUS), { r: DOT_RADIUS, fill: colour }))
   if (isRefused) shapes.push(...createCross(...route.at(-1)!, CROSS_RADIUS))
-  return { shapes, box: getBoundingBox(route.map(point => surround(point, ARROW.headHalfWidth))) }
+
+  const head = surround(route.at(-1)!, isRefused ? CROSS_RADIUS : ARROW.headHalfWidth)
+  return { shapes, box: getBoundingBox([head, ...route.map(point => surround(point, DOT_RADIUS))]) }
 }
 
 export function drawArrows(context: ArrowContext): void {

@@ -345,10 +345,6 @@ scene:
     controller: '{name} controller'
     parts: '{first} · {last}'
     list: '{first}, {last}'
-    times: '{type}{count, plural, one {} =2 { twice} other { # times}}'
-    repeated-change: '{count, plural, one {once more} =2 {twice more} other {# more times}}: {change}'
-    no-change: 'Nothing changes: no revision, no event'
-    error: kubectl reports an error
     writer: '{program, select, kubectl {{name}} etcd {etcd} other {{writers, plural, one {The {name}} other {The {name}s}}}}'
     writes:
       created: '{writer} {writers, plural, one {creates} other {create}} {object}.'
@@ -394,9 +390,6 @@ scene:
       changed: changed
       removed: '{item} removed'
       conditions: '{count, number} conditions'
-      container: in the container
-      stop: stopped
-      start: started
       failed: failed
       unchanged: no change
     actions:
@@ -418,10 +411,6 @@ scene:
       admission: 'part of the kubelet’s admission{count, plural, one {, so a pod stays Pending} other {}}'
     received: '{subject} {count, plural, one {gets} other {get}} {type}.'
     quoted-error: '{status}: “{error}”. No revision, so no event.'
-    resume: resume after {revision}
-    server:
-      stop: stops
-      start: starts
     expired: '{subject} {count, plural, one {asks} other {ask}} for the events after {revision}. The new watch cache starts later, so the answer is 410 Gone.'
     relisted: 'The events after {revision} are gone, so {first} and {last}.'
     relist:
@@ -461,6 +450,10 @@ scene:
     resumed: '{subject} {count, plural, one {resumes} other {resume}} from {versions, plural, one {resourceVersion {resourceVersion}} other {their last resourceVersion}}. {hasEvents, select, true {The watch cache replays the missed events, in order.} other {No missed event matches.}}'
     simplified: 'Not shown: minor fields, and controllers’ writes to other resources. +N counts further MODIFIED events.'
     # For copies of a released watch script.
+    times: '{type}{count, plural, one {} =2 { twice} other { # times}}'
+    repeated-change: '{count, plural, one {once more} =2 {twice more} other {# more times}}: {change}'
+    no-change: 'Nothing changes: no revision, no event'
+    error: kubectl reports an error
     repeats: 'That happens {count, plural, one {once more} =2 {twice more} other {# more times}}.'
     counted: '{subject} {count, plural, one {gets} other {get}} {counts}{hasOthers, select, true {, for {object}} other {}}.'
   timeline:

@@ -341,10 +341,6 @@ scene:
     controller: contrôleur {name}
     parts: '{first} · {last}'
     list: '{first}, {last}'
-    times: '{type}{count, plural, one {} =2 { deux fois} other { # fois}}'
-    repeated-change: 'encore {count, plural, one {une} =2 {deux} other {#}} fois : {change}'
-    no-change: 'Rien ne change : ni révision ni événement'
-    error: kubectl signale une erreur
     writer: '{program, select, kubectl {{name}} etcd {etcd} other {{writers, plural, one {Le {name}} other {Les {name}s}}}}'
     writes:
       created: '{writer} {writers, plural, one {crée} other {créent}} {object}.'
@@ -390,9 +386,6 @@ scene:
       changed: modification
       removed: '{item} retiré'
       conditions: '{count, number} conditions'
-      container: dans le conteneur
-      stop: à l’arrêt
-      start: en marche
       failed: échec
       unchanged: sans changement
     actions:
@@ -414,10 +407,6 @@ scene:
       admission: 'une partie de l’admission du kubelet{count, plural, one {, donc un pod reste Pending} other {}}'
     received: '{subject} {count, plural, one {reçoit} other {reçoivent}} {type}.'
     quoted-error: '{status} : « {error} ». Ni révision ni événement.'
-    resume: reprise après {revision}
-    server:
-      stop: s’arrête
-      start: démarre
     expired: '{subject} {count, plural, one {demande} other {demandent}} les événements après {revision}. Le nouveau watch cache ne remonte pas si loin : 410 Gone.'
     relisted: 'Les événements après {revision} sont perdus : {first} et {last}.'
     relist:
@@ -457,6 +446,10 @@ scene:
     resumed: '{subject} {count, plural, one {reprend} other {reprennent}} à {versions, plural, one {la resourceVersion {resourceVersion}} other {leur dernière resourceVersion}}. {hasEvents, select, true {Le watch cache rejoue les événements manqués, dans l’ordre.} other {Aucun événement manqué ne correspond.}}'
     simplified: 'Omis : les champs mineurs, et les écritures des contrôleurs ailleurs. +N compte les autres MODIFIED.'
     # For copies of a released watch script.
+    times: '{type}{count, plural, one {} =2 { deux fois} other { # fois}}'
+    repeated-change: 'encore {count, plural, one {une} =2 {deux} other {#}} fois : {change}'
+    no-change: 'Rien ne change : ni révision ni événement'
+    error: kubectl signale une erreur
     repeats: 'Cela se répète {count, plural, one {une} =2 {deux} other {#}} fois.'
     counted: '{subject} {count, plural, one {reçoit} other {reçoivent}} {counts}{hasOthers, select, true {, pour {object}} other {}}.'
   timeline:

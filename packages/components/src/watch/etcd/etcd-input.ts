@@ -4,7 +4,7 @@ import { createInputError, readFields, readInteger, readList, readString } from 
 import { WATCH_FIELDS } from '../input/watch-props.ts'
 
 export interface EtcdWatcherInput {
-  /** Watchers with the same name share a lane. */
+  /** Watchers with the same name share a panel. */
   name: string
   key?: string
   /** Instead of `key`. An empty one matches all keys. */

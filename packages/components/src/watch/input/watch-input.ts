@@ -11,7 +11,7 @@ export type WatchedResource = string
 export const ALL_NAMESPACES = '*'
 
 export interface WatcherInput {
-  /** Watchers with the same name share a lane. */
+  /** Watchers with the same name share a panel. */
   name: string
   /** Defaults to the component's `resource`. */
   resource?: WatchedResource

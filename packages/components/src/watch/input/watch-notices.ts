@@ -17,7 +17,7 @@ export const CORRECTION_NOTICE =
 export const SILENCE_NOTICE = 'so no watcher receives an event. Check the selectors and namespaces'
 
 export const OFFLINE_NOTICE =
-  'this closes only the watch of the lane, so its component keeps writing. To stop the component, use a stop command'
+  'this closes only the watch of the panel, so its component keeps writing. To stop the component, use a stop command'
 
 /** A word that is also in one of the input's Secrets is masked, so it can be any word. */
 export function isWatchNotice(message: string): boolean {

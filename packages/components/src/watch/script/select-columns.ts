@@ -62,7 +62,7 @@ function prefer(revisions: readonly Revision[], isPreferred: (revision: Revision
   return revisions.some(isPreferred) ? revisions.filter(isPreferred) : revisions
 }
 
-/** Revisions share a column only if they have the same writer and outcome, and the same events in each lane. */
+/** Revisions share a column only if they have the same writer and outcome, and the same events in each panel. */
 function getColumnKey(context: CommandContext, revision: Revision): string {
   const { input } = context
   const types = listDeliveries(context, [revision]).map(({ events }) => events.map(({ type }) => type))

@@ -72,7 +72,7 @@ en:
     free: Shares count, not amounts, and they include the new pod.
     total: The highest total wins, and a tie is broken at random.
     bound: '{pod} stays Pending until that node’s kubelet has started it.'
-    spread: Without spreading, one failure would take out both pods.
+    spread: Without spreading, one failure would take out all three pods.
   scheduler-unschedulable:
     full: Each pod requests two CPUs, and every slot is taken.
     why: You’ll find this message with kubectl describe pod.
@@ -203,7 +203,7 @@ fr:
     free: On compare des parts, pas des quantités, nouveau pod compris.
     total: Le meilleur total gagne. En cas d’égalité, on tire au sort.
     bound: '{pod} reste Pending tant que le kubelet ne l’a pas démarré.'
-    spread: Sans répartition, une seule panne emporterait les deux pods.
+    spread: Sans répartition, une seule panne emporterait les trois pods.
   scheduler-unschedulable:
     full: Chaque pod demande deux CPU, et tout est déjà réservé.
     why: Vous trouverez ce message avec kubectl describe pod.

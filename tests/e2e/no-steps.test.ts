@@ -65,7 +65,7 @@ const KEY_TEXTS = {
   'Chosen drawing': 'Stale',
   'Drawing': 'Fresh',
   'Watch': 'so that kubelet hears too',
-  'Scheduler': 'sets spec.nodeName',
+  'Scheduler': 'writes one field',
   'Loop': 'reconciliation',
   'Review': 'Go back',
 }

@@ -3,14 +3,14 @@ import type { ChartRenderers, PortraitScene } from '#scenes/draw'
 import type { SceneFrame } from '#scenes/frames'
 import type { StepDrawing } from '#scenes/shapes'
 import { BASE_RENDERERS, drawFrames, drawPortraitFrames } from '#scenes/draw'
-import { drawScheduling } from './scheduler/picture/index.ts'
+import { SCHEDULING_RENDERER } from './scheduler/picture/index.ts'
 import { describeWatchPanels, drawWatchPanels, selectWatchPages } from './watch/panels/index.ts'
 import { drawWatchStreams } from './watch/picture/streams.ts'
 import { restoreRewordedSteps } from './watch/script/released-steps.ts'
 
 export const CHART_RENDERERS: ChartRenderers = {
   ...BASE_RENDERERS,
-  'scheduling': { draw: (canvas, chart, { frames }) => drawScheduling(canvas, chart, frames) },
+  'scheduling': SCHEDULING_RENDERER,
   'watch': { draw: (canvas, _, { frames }) => drawWatchStreams(canvas, frames) },
   'watch-panels': {
     draw: (canvas, chart, { frames }) => drawWatchPanels(canvas, chart, frames),

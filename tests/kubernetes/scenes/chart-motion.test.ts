@@ -51,7 +51,6 @@ describe.each(scenes)('the motion of %s', (_, scene) => {
 
 it.each([
   [etcdWatch, ['etcd', 'kube-apiserver']],
-  [schedulerDecision, ['kube-apiserver', 'kube-scheduler']],
   [nodeSilent, ['kube-apiserver']],
   [nodeLost, ['kube-apiserver']],
 ] as [Scene, string[]][])('names the components in every step of $0.name, even while idle', (scene, names) => {

@@ -49,16 +49,16 @@ describe('the filter step', () => {
     const frames = playScene(scene, { nodes, pod: createPod('train', createSpec({ memory: '6Gi', [GPU]: '1' })) })
 
     expect(readStep(frames, 'pending')).toMatchObject({
-      'a/capacity': '4 GiB',
-      'b/capacity': '0 GPUs',
-      'c/capacity': '0 pods',
+      'a/labels': '4 GiB',
+      'b/labels': '0 GPUs',
+      'c/labels': '0 pods',
     })
     expect(readStep(frames, 'filter')).toMatchObject({
       'caption': 'Filter: a lacks memory; b lacks GPUs; c has too many pods.',
-      'a/pod/train': 'train: 6 GiB',
-      'a/row/verdict': 'needs 6 GiB, has 4',
-      'b/row/verdict': 'no free GPU',
-      'c/row/verdict': 'no room',
+      'a/pod/train': 'train 6 GiB',
+      'a/verdict': 'only 4 GiB of memory free',
+      'b/verdict': 'no GPU',
+      'c/verdict': 'no room for more pods',
     })
   })
 
@@ -70,9 +70,9 @@ describe('the filter step', () => {
     const frames = playScene(scene, { nodes, points: true, pod: { tolerations: [{ key: 'gpu', value: 'yes' }] } })
 
     expect(readStep(frames, 'filter')).toMatchObject({
-      'a/taint': 'taint: repair=yes NoSchedule',
+      'a/lid/1': 'taint: repair=yes',
       'b/row/taints': 'gpu=yes tolerated',
-      'pod/field/0': 'tolerations: gpu=yes',
+      'pod': expect.stringContaining('tolerates gpu=yes'),
     })
   })
 })
@@ -82,21 +82,27 @@ it('shows a toleration that matches nothing, and the effect that it misses', () 
   const frames = playScene(scene, { nodes, pod: { tolerations: [{ key: 'team', value: 'db', effect: 'NoSchedule' }] } })
 
   expect(readStep(frames, 'filter')).toMatchObject({
-    'pod/field/0': 'tolerations: team=db:NoSchedule',
-    'a/taint': 'taint: team=db NoExecute',
+    'pod': expect.stringContaining('tolerates team=db:NoSchedule'),
+    'a/lid/0': 'NoExecute',
+    'a/lid/1': 'taint: team=db',
   })
 })
 
 it.each([
   ['pending', []],
-  ['filter', ['Can B run here?']],
-  ['free', ['CPU left free', 'Memory left free']],
-  ['total', ['CPU left free', 'Memory left free', 'Free resources: the mean']],
-  ['bound', ['CPU left free', 'Memory left free', 'Free resources: the mean']],
-  ['spread', ['Away from replicas', 'Free resources', 'Sum']],
-])('shows only what decides in the talk’s step %s', (key, headings) => {
+  ['filter', ['fits', 'fits', 'full', 'fits', 'tainted']],
+  ['free', ['0% free', '50% free', 'full', '0% free', 'tainted']],
+  ['total', ['0% free', '50% free', 'full', '0% free', 'tainted']],
+  ['bound', ['full', 'tainted']],
+  ['spread', ['alone', 'emptiest, but has B', 'full', 'alone', 'tainted']],
+])('has the reasons above the jars in the talk’s step %s', (key, verdicts) => {
   const parts = Object.entries(readStep(playScene(scene), key))
-  expect(parts.filter(([id]) => id.startsWith('row/')).map(([, text]) => text)).toEqual(headings)
+  expect(parts.filter(([id]) => id.endsWith('/verdict')).map(([, text]) => text)).toEqual(verdicts)
+})
+
+it('draws memory where it decides', () => {
+  const nodes = [createNode('a', { memory: '4Gi' }), createNode('b', { memory: '16Gi' })]
+  expect(readStep(playScene(scene, { nodes }), 'free')).toMatchObject({ 'a/labels': '4 GiB', 'a/verdict': '75% free' })
 })
 
 describe('the last page', () => {
@@ -107,20 +113,15 @@ describe('the last page', () => {
     const step = readStep(playScene(scene, { nodes, pods }), 'bound')
 
     expect(step).toMatchObject({
-      'a/taint': 'taint: repair NoExecute',
+      'a/lid/0': 'NoExecute',
       'a/pod/agent': 'agent',
-      'a/evicted': 'logs evicted',
+      'a/pod/logs': 'logs evicted',
     })
-    expect(step).not.toHaveProperty(['a/pod/logs'])
   })
 
-  it('names and counts pods that are too small to draw', () => {
-    const pods = Array.from({ length: 12 }, (_, index) => ({ name: `job-${index}`, node: 'a', cpu: '10m' }))
-    const readJar = (cpu: string) => readStep(playScene(scene, { nodes: [createNode('a', { cpu })], pods }), 'bound')
-
-    expect(readJar('4')[`a/pod/${pods.map(({ name }) => name).join()}`]).toBe('job-0, job-1 +10: 120m')
-    // A larger block would push the pod over the rim.
-    expect(readJar('2120m')['a/covered/label']).toBe('+ job-0, job-1 +10')
+  it('counts pods that are too many to draw', () => {
+    const pods = Array.from({ length: 12 }, (_, index) => ({ name: `job-${index}`, node: 'a', cpu: '100m' }))
+    expect(readStep(playScene(scene, { nodes: [createNode('a')], pods }), 'bound')['a/pod/']).toBe('12 pods 1200m')
   })
 
   it('blames an unbound claim, not the nodes', () => {
@@ -129,7 +130,7 @@ describe('the last page', () => {
 
     expect(readStep(playScene(scene, { pod: [claim, pod] }), 'nothing-fits')).toMatchObject({
       caption: 'db stays Pending: the pod’s claim is unbound, because no volume matches it.',
-      failure: expect.stringContaining('pod has unbound immediate PersistentVolumeClaims'),
+      pod: expect.stringContaining('needs a bound volume claim'),
     })
   })
 })
@@ -192,7 +193,7 @@ describe('replicas', { tags: 'slow' }, () => {
 
   it('of the short form show its anti-affinity', () => {
     const frames = playScene(scene, { nodes, pod: { name: 'web', ...createAntiAffinity('web', HOSTNAME) } })
-    expect(readStep(frames, 'next-only')['a/row/verdict']).toBe('web is here')
+    expect(readStep(frames, 'next-only')['a/verdict']).toBe('web is here')
   })
 
   it('make the longest scene', () => {
@@ -223,16 +224,17 @@ it('shows the victims of preemption in one step', () => {
   expect(frames.map(getKey)).toEqual(['pending', 'filter', 'preempt', 'bound'])
   expect(readStep(frames, 'preempt')).toMatchObject({
     'caption': 'Preemption: pay has higher priority (10), so batch must leave a.',
-    'a/row/victims': 'batch',
-    'a/pod/batch': 'batch, priority 0',
+    'a/verdict': 'preempts batch',
+    'a/pod/batch': 'batch priority 0',
   })
-  expect(readStep(frames, 'bound')).toMatchObject({ 'a/victims': 'batch, priority 0', 'a/pod/pay': 'pay: 2 CPUs' })
-  expect(readStep(frames, 'bound')).not.toHaveProperty(['a/pod/batch'])
+  expect(readStep(frames, 'bound')).toMatchObject({ 'a/pod/batch': 'batch · priority 0', 'a/pod/pay': 'pay' })
 })
 
 it('says why a pod without requests leaves less than everything free', () => {
-  const frames = playScene(scene, { nodes: [createNode('a'), createNode('b')], pod: createPod('web', createSpec({})) })
-  expect(readStep(frames, 'free-tied')).toMatchObject({
+  const input = { nodes: [createNode('a'), createNode('b')], pod: createPod('web', createSpec({})) }
+
+  expect(readStep(playScene(scene, input), 'free-tied').pod).toBe('web counts as 100m CPU')
+  expect(readStep(playScene(scene, { ...input, points: true }), 'free-tied')).toMatchObject({
     'row/free-cpu': 'CPU left (assumes 100m)',
     'row/free-memory': 'Memory left (assumes 200Mi)',
   })
@@ -254,12 +256,12 @@ describe('a rule about other pods', { tags: 'slow' }, () => {
     const step = readStep(playScene(scene, { nodes, pods, pod: { ...pod, topologySpreadConstraints } }), 'pending')
 
     expect(step).toMatchObject({
-      'pod/field/0': 'maxSkew: 1 topologyKey: zone labelSelector: app=tea',
+      'pod': expect.stringContaining('spread: skew at most 1 per zone'),
       'group/n0/title': 'zone=east: 1 app=tea pod',
       'n0/pod/tea-1': 'tea-1',
     })
     expect(Object.keys(step).filter(id => id.endsWith('/name'))).toEqual(['n0/name', 'n2/name', 'n1/name'])
-    expect(Object.keys(step).filter(id => /other|capacity/.test(id))).toEqual(['n1/pod/other'])
+    expect(Object.keys(step).filter(id => /other/.test(id))).toEqual(['n1/pod/other'])
   })
 
   it('shows how the skew is computed', () => {
@@ -279,7 +281,7 @@ describe('a rule about other pods', { tags: 'slow' }, () => {
 
     expect(readStep(frames, 'filter')).toMatchObject({
       'caption': 'Filter: n0 and n2 already have a pod with app=tea in the same zone.',
-      'n2/row/verdict': expect.stringMatching(/^tea-1/),
+      'n2/verdict': expect.stringMatching(/^tea-1/),
     })
   })
 
@@ -304,7 +306,7 @@ describe('a rule about other pods', { tags: 'slow' }, () => {
 
   it('can be the anti-affinity of a running pod', () => {
     const running = [{ name: 'db', node: 'n1', ...createAntiAffinity('tea', HOSTNAME) }]
-    expect(readStep(playScene(scene, { nodes, pods: running, pod }), 'filter')['n1/row/verdict']).toBe('refused by db')
+    expect(readStep(playScene(scene, { nodes, pods: running, pod }), 'filter')['n1/verdict']).toBe('refused by db')
   })
 })
 
@@ -316,9 +318,9 @@ it('shows why preemption prefers one node', () => {
   })
 
   expect(readStep(frames, 'preempt')).toMatchObject({
-    'a/row/priority': '500',
-    'b/row/priority': '10, the lowest',
-    'c/row/victims': 'no lower priority',
+    'a/verdict': 'would preempt priority 500',
+    'b/verdict': 'preempts p1',
+    'c/verdict': 'only 1 CPU free, no lower priority',
   })
 })
 
@@ -386,9 +388,8 @@ describe('earlier releases', () => {
 
     expect(readStep(frames, 'pending')).toMatchObject({
       'caption': 'Pod B is Pending. It requests 2 CPUs and has no node.',
-      'a/capacity': '4 CPUs',
       'a/pod/': 'requested',
-      'a/taint': 'taint: gpu',
+      'a/lid/0': 'taint: gpu',
     })
   })
 })

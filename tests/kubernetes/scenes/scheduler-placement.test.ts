@@ -68,8 +68,7 @@ describe('preferred labels', () => {
     const affinity = createAffinity(undefined, [[1, createTerm('disk', 'In', 'hdd')]])
     const { caption, parts } = drawInEnglish(playScene(scene, { nodes, pod: { affinity, cpu: 4 } })).at(-1)!
     expect(caption).toContain('avoids B’s node')
-    const highlighted = parts.filter(({ id, marks }) => id.startsWith('row/') && marks.includes('kube-scheduler'))
-    expect(highlighted.map(({ id }) => id)).toEqual(['row/PodTopologySpread'])
+    expect(parts.find(({ id }) => id === 'n0/verdict')!.marks).toContain('has B')
   })
 
   it('make the longest scene, for which the component reserves clicks', () => {

@@ -67,16 +67,9 @@ describe('nodeName', () => {
 
     expect([status.phase, status.reason, status.message]).toEqual([phase, reason, decision.message])
     expect(failureReason).toBe(reason)
-    expect(readPart(draw(props).at(-1)!, reason ? 'pod' : 'pod/phase/db')).toContain(phase)
-  })
-
-  it('says Running only when the pod has landed', () => {
-    const { parts } = draw({ pod: createPod('db', { nodeName: 'a' }) }).at(-1)!
-    const moves = parts.flatMap(({ motion }) => motion?.tweens ?? []).filter(([property]) => property === 'transform')
-    const { tweens, overlays } = parts.find(({ marks }) => marks.includes('Running'))!.motion!
-
-    expect(tweens![0]![3]).toBe(Math.max(...moves.map(move => move[4])))
-    expect(overlays![0]!.marks).toContain('Pending')
+    expect(readPart(draw(props).at(-1)!, reason ? 'pod/node' : 'a/verdict')).toBe(
+      reason ? `${phase}: ${reason}` : 'admitted',
+    )
   })
 
   it('doesn’t reject a critical pod for which the kubelet would evict', () => {
@@ -84,7 +77,7 @@ describe('nodeName', () => {
     const last = draw({ nodes: [FULL], pod }).at(-1)!
 
     expect(last.caption).toContain('That isn’t modelled')
-    expect([readPart(last, 'pod'), readPart(last, 'failure')]).toEqual(['Pod dns Pending', undefined])
+    expect(readPart(last, 'pod/node')).toBe('nodeName: a')
   })
 
   it('fails at a NoExecute taint, and never runs on an unknown node', () => {
@@ -140,9 +133,8 @@ describe('a bound volume', () => {
 
   it('keeps the pod Pending if its node is full', () => {
     const last = draw({ nodes: [FULL, B], pod }).at(-1)!
-    expect(readPart(last, 'failure')).toMatch(
-      /1 Insufficient cpu, 1 node\(s\) didn.+t match PersistentVolume.+s node affinity/,
-    )
+    expect(readPart(last, 'pod')).toContain('its volume needs hostname=a')
+    expect(last.altText).toMatch(/1 Insufficient cpu, 1 node\(s\) didn.+t match PersistentVolume.+s node affinity/)
     expect(readPart(last, 'ignored')).toBeUndefined()
   })
 
@@ -228,8 +220,8 @@ describe('workloads', () => {
     const last = draw(props).at(-1)!
 
     expect(listPlacements(props)).toEqual([undefined, 'b'])
-    expect(readPart(last, 'pod/field/0')).toContain('metadata.name In b')
-    expect(readPart(last, 'c/row/eligible')).toContain('taint')
+    expect(readPart(last, 'b/verdict')).toBe('pinned here')
+    expect(readPart(last, 'c/verdict')).toContain('taint')
   })
 
   it.each(['DaemonSet', 'ReplicaSet'])('schedules only the missing pod of a %s', kind => {
@@ -319,10 +311,10 @@ describe('wording', () => {
 
   it("drops a pod's hash, and keeps its workload", () => {
     const pods = [{ name: 'shop-cache-7d9f8b6c54-abcde', node: 'a', labels: WEB }]
-    expect(readPart(draw({ pods, pod: { affinity } })[0]!, `a/pod/${pods[0]!.name}`)).toBe('shop-cache…abcde')
+    expect(readPart(draw({ pods, pod: { affinity } })[0]!, `a/pod/${pods[0]!.name}`)).toMatch(/^shop- ?cache…abcde$/)
   })
 
   it('shows the capacity of a node that is too small', () => {
-    expect(readPart(draw({ pod: { memory: '16Gi' } }).at(-1)!, 'a/capacity')).toMatch(/max 4\sGiB/)
+    expect(readPart(draw({ pod: { memory: '16Gi' } }).at(-1)!, 'a/labels')).toMatch(/4\sGiB/)
   })
 })

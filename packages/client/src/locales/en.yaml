@@ -71,7 +71,6 @@ scene:
       score: Score
       preempt: Preempt
       bind: Bind
-    not-set: not set
     requested: requested
     free: '{count, number} free'
     percent: '{value, number}%'
@@ -80,7 +79,6 @@ scene:
     no-label: no {name} label
     quantity: '{unit, select, cpu {{count, plural, one {# CPU} other {# CPUs}}} gpu {{count, plural, one {# GPU} other {# GPUs}}} pods {{count, plural, one {# pod} other {# pods}}} other {{count, number} {unit}}}'
     free-quantity: '{quantity} {count, plural, other {free}}'
-    pod-quantity: '{pod}: {quantity}'
     victims: '{kind, select, named {{names}} unnamed {other pods} other {{names} and other pods}}'
     # The few words above a node's jar.
     jar:
@@ -90,15 +88,18 @@ scene:
       only: 'only {quantity}{resource, select, cpu { of CPU} memory { of memory} storage { of storage} other {}} {count, plural, other {free}}'
       tainted: tainted
       tolerated: taint tolerated
-      has: has {what}
+      has: has {labels}
+      hosts: has {pods}
       matches: matches
       no-match: no match
       missing-claim: no claim
       admitted: admitted
       free: '{resource, select, cpu {CPU } memory {memory } other {}}free'
+      with: '{share} with {pod}'
+      the-pod: the pod
+      pinned: pinned here
+      replicas: '{count, plural, one {a replica} other {# replicas}}'
       both-free: '{length, select, long {CPU {cpu} free, memory {memory}} other {CPU {cpu}, RAM {memory}}}'
-      points: '{count, plural, one {# point} other {# points}}'
-      labelled-points: '{labels}: {points}'
       random: random pick
       equal: just as good
       no-taint: no taint to avoid
@@ -118,6 +119,9 @@ scene:
       volume: its volume needs {labels}
       tolerates: tolerates {taints}
       priority: 'priority {priority, number}'
+      request: '{quantity} {resource, select, cpu {CPU} other {storage}}'
+      assumed: counts as 100m CPU
+      every-taint: every taint
       never-preempts: never preempts
       hostPort: needs host port {selector}
       spread: 'spread: {mode, select, required {skew} other {prefers a skew of}} at most {maxSkew, number} per {topology}{minDomains, plural, =0 {} other {, minDomains #}}'
@@ -134,16 +138,11 @@ scene:
       bind: Run
     may-differ: A real cluster may decide differently
     ignored: 'Ignored: {names}'
-    maximum: max {quantity}
     elsewhere: elsewhere
     unchecked: '{effect} ignored'
     already-has: '{rival} already has {pods}'
     avoided-pods: '{count, plural, one {{form, select, vowel {an} other {a}}} other {#}} {form, select, unnamed {matching} other {{app}}} {count, plural, one {pod} other {pods}}{topology, select, node {} other { in its {topology}}}'
     row:
-      verdict: 'Can {length, select, long {{pod}} other {it}} run here?'
-      replicas: Away from replicas
-      sum: Sum
-      equal: 'A tie{length, select, long {, so a random pick} other {}}'
       same: Same for all
       anti-affinity: Anti-affinity
       volume: Volume reachable?
@@ -183,19 +182,15 @@ scene:
       VolumeBinding {{length, select, long {volume elsewhere} other {no volume}}}
       unboundClaim {{length, select, long {claim is unbound} other {no volume}}}
       hostPort {port {length, select, long {{selector} } other {}}in use}
-      spread {skew {length, select, long {would be } other {}}{skew, number} > {maxSkew, number}}
+      spread {skew {length, select, long {would be } other {}}{skew, number} > {maxSkew, number}}
       podAffinity {no {length, select, long {{selector} pod} other {such pod}}}
       podAntiAffinity {anti-affinity}
       refusal {anti-affinity}
       PodOSNotSupported {wrong OS}
       PodOSSelectorNodeLabelDoesNotMatch {wrong OS}
       other {{cause}}}
-    fits: fits
     no-room: no room
     none-free: 'no {resource, select, cpu {CPU left free} gpu {free GPU} pods {room for more pods} other {free {resource}}}'
-    only: 'needs {needed}, has {available}'
-    equal: equal
-    lower: lower
     evicted: '{pods} {count, plural, other {evicted}}'
     it: it
     other-candidates: its rivals
@@ -219,14 +214,12 @@ scene:
     unlabelled: no label
     no-pod: no such pod
     none: none
-    soft-taint: 'avoid: {name}'
     hidden-node: a node that isn’t drawn
     first-pod: it is the first
     nearby: '{kind, select, hostPort {used by {pods}} refusal {refused by {pods}} other {{pods} {count, plural, one {is} other {are}} {domain, select, node {here} other {in {domain}}}}}'
     none-lower: no lower priority
     no-use: wouldn’t help
     lowest: '{value, number}, the lowest'
-    with-priority: '{name}, priority {priority, number}'
     domain: '{name}: {count, number} {selector}{count, plural, one {pod} other {pods}}'
     bound-domain: '{name} had {count, number} {selector}{count, plural, one {pod} other {pods}}'
     more-nodes: 'Not drawn: {count, plural, one {# more node} other {# more nodes}}'

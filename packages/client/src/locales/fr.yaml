@@ -71,7 +71,6 @@ scene:
       score: Noter
       preempt: Préempter
       bind: Affecter
-    not-set: non défini
     requested: réservé
     free: '{count, plural, one {# libre} other {# libres}}'
     percent: '{value, number} %'
@@ -80,7 +79,6 @@ scene:
     no-label: sans label {name}
     quantity: '{count, number} {unit, select, cpu {CPU} gpu {GPU} GiB {Gio} MiB {Mio} pods {{count, plural, one {pod} other {pods}}} other {{unit}}}'
     free-quantity: '{quantity} {count, plural, one {libre} other {libres}}'
-    pod-quantity: '{pod} : {quantity}'
     victims: '{kind, select, named {{names}} unnamed {d’autres pods} other {{names} et d’autres pods}}'
     jar:
       fits: convient
@@ -89,15 +87,18 @@ scene:
       only: '{count, plural, other {reste}} {quantity}{resource, select, cpu { de CPU} memory { de mémoire} storage { de stockage} other {}}'
       tainted: a un taint
       tolerated: taint toléré
-      has: a {what}
+      has: porte {labels}
+      hosts: a {pods}
       matches: conforme
       no-match: non conforme
       missing-claim: PVC absent
       admitted: admis
       free: '{resource, select, cpu {de CPU } memory {de mémoire } other {}}libre'
+      with: '{share} avec {pod}'
+      the-pod: le pod
+      pinned: épinglé ici
+      replicas: '{count, plural, one {un réplica} other {# réplicas}}'
       both-free: '{length, select, long {libre : CPU {cpu}, mémoire {memory}} other {CPU {cpu}, RAM {memory}}}'
-      points: '{count, plural, one {# point} other {# points}}'
-      labelled-points: '{labels} : {points}'
       random: tiré au sort
       equal: à égalité
       no-taint: aucun taint à éviter
@@ -107,7 +108,7 @@ scene:
       emptier: '{rank, select, first {le plus libre} other {plus libre}}, mais {reason}'
       better: '{plugin, select, NodeResourcesBalancedAllocation {mieux équilibré} PodTopologySpread {répartit mieux} TaintToleration {moins de taints} NodeAffinity {préféré} InterPodAffinity {meilleurs voisins} ImageLocality {moins à télécharger} other {plus de points}}'
       worse: '{plugin, select, NodeResourcesBalancedAllocation {moins équilibré} PodTopologySpread {répartit moins bien} TaintToleration {a un taint à éviter} NodeAffinity {moins apprécié} InterPodAffinity {moins bons voisins} ImageLocality {plus à télécharger} other {moins de points}}'
-      preempts: 'préemption : {pods}'
+      preempts: préempte {pods}
       would-preempt: 'évincerait la priorité {priority, number}'
     rule:
       or: ou
@@ -116,6 +117,9 @@ scene:
       volume: son volume exige {labels}
       tolerates: tolère {taints}
       priority: 'priorité {priority, number}'
+      request: '{quantity} {resource, select, cpu {CPU} other {de stockage}}'
+      assumed: compte pour 100m CPU
+      every-taint: tous les taints
       never-preempts: ne préempte jamais
       hostPort: exige le port {selector} de l’hôte
       spread: 'répartition : écart {mode, select, required {} other {souhaité }}d’au plus {maxSkew, number} par {topology, select, node {nœud} other {{topology}}}{minDomains, plural, =0 {} other {, minDomains #}}'
@@ -132,16 +136,11 @@ scene:
       bind: Lancer
     may-differ: Le résultat réel peut être différent
     ignored: 'Ignoré : {names}'
-    maximum: max. {quantity}
     elsewhere: ailleurs
     unchecked: '{effect} ignoré'
     already-has: '{rival} héberge déjà {pods}'
     avoided-pods: '{count, plural, one {un pod} other {# pods}} {form, select, unnamed {à éviter} other {{app}}}{topology, select, node {} other { (même {topology})}}'
     row:
-      verdict: '{length, select, long {{pod} peut} other {Peut-il}} tourner ici ?'
-      replicas: Réplicas répartis
-      sum: Somme
-      equal: 'Égalité{length, select, long {, tirage au sort} other {}}'
       same: Égal partout
       anti-affinity: Anti-affinité
       volume: Volume accessible ?
@@ -181,19 +180,15 @@ scene:
       VolumeBinding {volume{length, select, long { ailleurs} other {}}}
       unboundClaim {PVC non lié}
       hostPort {port {length, select, long {{selector} } other {}}pris}
-      spread {écart {length, select, long {prévu de } other {}}{skew, number} > {maxSkew, number}}
+      spread {écart {length, select, long {prévu de } other {}}{skew, number} > {maxSkew, number}}
       podAffinity {{length, select, long {aucun pod {selector}} other {pod absent}}}
       podAntiAffinity {anti-affinité}
       refusal {anti-affinité}
       PodOSNotSupported {autre OS}
       PodOSSelectorNodeLabelDoesNotMatch {autre OS}
       other {{cause}}}
-    fits: oui
     no-room: saturé
     none-free: '{resource, select, cpu {aucun CPU libre} gpu {aucun GPU libre} pods {trop de pods} memory {mémoire pleine} storage {stockage plein} other {pas de {resource} libre}}'
-    only: 'il faut {needed}, reste {available}'
-    equal: égal
-    lower: inférieur
     evicted: '{pods} {count, plural, one {évincé} other {évincés}}'
     it: il
     other-candidates: ses rivaux
@@ -217,14 +212,12 @@ scene:
     unlabelled: absent
     no-pod: aucun pod visé
     none: aucun
-    soft-taint: 'à éviter : {name}'
     hidden-node: un nœud non dessiné
     first-pod: le premier
     nearby: '{kind, select, hostPort {pris par {pods}} refusal {refusé par {pods}} other {{pods} {count, plural, one {est} other {sont}} {domain, select, node {ici} other {dans {domain}}}}}'
     none-lower: aucune priorité inférieure
     no-use: sans effet
     lowest: '{value, number}, la plus basse'
-    with-priority: '{name}, priorité {priority, number}'
     domain: '{name} : {count, plural, one {# pod} other {# pods}} {selector}'
     bound-domain: '{name} avait {count, plural, one {# pod} other {# pods}} {selector}'
     more-nodes: '{count, plural, one {# autre nœud non dessiné} other {# autres nœuds non dessinés}}'

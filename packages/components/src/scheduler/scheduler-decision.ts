@@ -7,6 +7,7 @@ import { readSchedulingInput } from './input/scheduling-input.ts'
 import { explainFirstPod, explainFurtherReplicas } from './script/explain-decision.ts'
 import { getCaptionName } from './script/label-pods.ts'
 import { recordScheduling } from './script/record-scheduling.ts'
+import { addThirdReplica, isTalkInput, tellTalkStory } from './script/talk-story.ts'
 
 const INTER_POD_FILTERS = ['InterPodAffinity', 'PodTopologySpread']
 
@@ -51,14 +52,18 @@ export default defineScene<SchedulingInput>({
   ],
 
   script(input, show, warn) {
-    const [first, ...others] = recordScheduling(input, warn)
-    const isBrief = !input.points && !input.hasCaptions
+    const isBrief = !(input.points ?? input.hasCaptions)
+    const isTalk = isBrief && !input.hasCaptions && isTalkInput(input)
+    const [first, ...recorded] = recordScheduling(isTalk ? addThirdReplica(input) : input, warn)
+    const others = recorded.slice(0, input.replicaNames.length - 1)
+
     const firstSteps = explainFirstPod(first!, input.points, isBrief, !input.isExample)
     const isShortForm = input.kind === 'short'
-    const steps = [...firstSteps, ...explainFurtherReplicas(selectReplicas(others, firstSteps, isShortForm), isBrief)]
+    const general = [...firstSteps, ...explainFurtherReplicas(selectReplicas(others, firstSteps, isShortForm), isBrief)]
+    const steps = isTalk ? tellTalkStory(general, recorded[1]) : general
 
     // The short form's second replica is an example, which the author didn't write.
-    const still = (isShortForm ? firstSteps : steps).at(-1)
+    const still = steps.at(isShortForm ? firstSteps.length - 1 : -1)
 
     for (const step of steps) {
       const { caption, params, chart, snapshot } = step

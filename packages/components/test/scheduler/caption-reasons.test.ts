@@ -1,5 +1,5 @@
 // @module-tag slow
-/** Reads each claim out of a caption's words, and checks it against the cells on the same page, as the audience would. */
+/** Reads each claim out of a caption's words, and checks it against the scores, and the words above the jars. */
 import type { SchedulingChart } from '#scenes/frames'
 import type { StepDrawing } from '#scenes/shapes'
 import fc from 'fast-check'
@@ -8,11 +8,13 @@ import { playScene } from '#scenes/play'
 import { scaleRuns } from '../../../compiler/test/sweep.ts'
 import scene from '../../src/scheduler/scheduler-decision.ts'
 import { drawInEnglish } from '../chart-timing.ts'
-import { listCells, listDrawnNodes, readPart } from './check-scheduling-chart.ts'
+import { listDrawnNodes, readPart } from './check-scheduling-chart.ts'
+import { readVerdict } from './check-verdicts.ts'
 import { AVOIDING_REPLICAS, courseInputs, PREFERRING_REPLICAS } from './course-inputs.ts'
 
 interface Page {
   drawing: StepDrawing
+  chart: SchedulingChart
   winner: string
   /** The nodes that aren't ruled out. */
   candidates: string[]
@@ -20,39 +22,36 @@ interface Page {
 
 type Claim = [pattern: RegExp, check: (page: Page, ...words: string[]) => void]
 
-/** The rows that may hold the numbers behind a comparison. */
-const ROWS_BY_COMPARISON: Record<string, string[]> = {
-  'would stay emptier': ['NodeResourcesFit', 'mean'],
-  'has more free memory': ['NodeResourcesFit', 'free-memory'],
-  'suits the pod’s mix of CPU and memory better': ['NodeResourcesBalancedAllocation'],
-  'has fewer replicas': ['PodTopologySpread'],
-  'spreads the pods better': ['PodTopologySpread'],
-  'has fewer taints to avoid': ['TaintToleration'],
-  'matches the preferred labels better': ['NodeAffinity'],
-  'is near more of the preferred pods': ['InterPodAffinity'],
-  'suits the pod affinity rules better': ['InterPodAffinity'],
+/** The plugin behind a comparison. */
+const PLUGIN_BY_COMPARISON: Record<string, string> = {
+  'would stay emptier': 'NodeResourcesFit',
+  'has more free memory': 'NodeResourcesFit',
+  'suits the pod’s mix of CPU and memory better': 'NodeResourcesBalancedAllocation',
+  'has fewer replicas': 'PodTopologySpread',
+  'spreads the pods better': 'PodTopologySpread',
+  'has fewer taints to avoid': 'TaintToleration',
+  'matches the preferred labels better': 'NodeAffinity',
+  'is near more of the preferred pods': 'InterPodAffinity',
+  'suits the pod affinity rules better': 'InterPodAffinity',
 }
 
-/** The last of these on a page decides. */
-const RESULT_ROWS = [...Object.values(ROWS_BY_COMPARISON).flat(), 'sum']
-
 const VERDICT_BY_REJECTION: Record<string, RegExp> = {
-  'CPU': /^needs [\d.]+(?:m| CPUs?)?, has|CPU|^[\d.]+m? free|no room/,
+  'CPU': /^full|CPU|^only [\d.]+m|no room/,
   'memory': /[GM]iB|memory|no room/,
   'the labels': /disk=hdd|label/,
   'tainted': /taint/,
   'maxSkew': /^skew/,
 }
 
-function readCell({ drawing }: Page, node: string, rows: readonly string[]): string | undefined {
-  return listCells(drawing, node).findLast(({ row }) => rows.includes(row))?.text
-}
-
-function expectAhead(page: Page, node: string, rivals: readonly string[], rows: readonly string[]): void {
-  const readNumber = (name: string) => Number.parseInt(readCell(page, name, rows) ?? '')
+/** Without a plugin, it compares the totals. */
+function expectAhead({ chart }: Page, node: string, rivals: readonly string[], plugin?: string): void {
+  const getPoints = (nodeName: string) => {
+    const { plugins, total } = chart.nodes.find(({ name }) => name === nodeName)!.score!
+    return plugin ? (plugins[plugin] ?? 0) : total
+  }
 
   expect(rivals).not.toEqual([])
-  for (const rival of rivals) expect(readNumber(node)).toBeGreaterThan(readNumber(rival))
+  for (const rival of rivals) expect(getPoints(node)).toBeGreaterThan(getPoints(rival))
 }
 
 function listRivals({ candidates, winner }: Page): string[] {
@@ -60,25 +59,24 @@ function listRivals({ candidates, winner }: Page): string[] {
 }
 
 function listTied(page: Page): string[] {
-  return page.candidates.filter(name => readCell(page, name, ['tie']) === 'equal')
+  return page.candidates.filter(name => /random pick|just as good/.test(readVerdict(page.drawing, name)))
 }
 
 /** Without the pod that the page is about. */
-function countReplicas({ drawing, winner }: Page, node: string): number {
-  const names = drawing.parts.flatMap(({ id }) => (id.startsWith(`${node}/pod/`) ? (id.match(/shop-\d/g) ?? []) : []))
-  return new Set(names).size - Number(node === winner)
+function countReplicas({ chart }: Page, node: string): number {
+  return chart.nodes.find(({ name }) => name === node)!.replicas!.length
 }
 
 const CLAIMS: Claim[] = [
   [
-    new RegExp(`(it|which|n\\d) (${Object.keys(ROWS_BY_COMPARISON).join('|')})(?: than (its rivals|n\\d))?`, 'g'),
+    new RegExp(`(it|which|n\\d) (${Object.keys(PLUGIN_BY_COMPARISON).join('|')})(?: than (its rivals|n\\d))?`, 'g'),
     (page, subject, comparison, rival) => {
       const node = subject === 'it' || subject === 'which' ? page.winner : subject
       expectAhead(
         page,
         node,
         rival === 'its rivals' ? listRivals(page) : [rival ?? page.winner],
-        ROWS_BY_COMPARISON[comparison]!,
+        PLUGIN_BY_COMPARISON[comparison]!,
       )
     },
   ],
@@ -86,11 +84,11 @@ const CLAIMS: Claim[] = [
     /Spreading sends| avoids /g,
     page => {
       const occupied = page.candidates.filter(name => countReplicas(page, name) > 0)
-      expectAhead(page, page.winner, occupied, ['PodTopologySpread'])
+      expectAhead(page, page.winner, occupied, 'PodTopologySpread')
     },
   ],
-  [/: (n\d) already has \S+ db pod/g, (page, rival) => expectAhead(page, page.winner, [rival], ['InterPodAffinity'])],
-  [/the best of/g, page => expectAhead(page, page.winner, listRivals(page), RESULT_ROWS)],
+  [/: (n\d) already has \S+ db pod/g, (page, rival) => expectAhead(page, page.winner, [rival], 'InterPodAffinity')],
+  [/the best of/g, page => expectAhead(page, page.winner, listRivals(page))],
   [/although (n\d) already has/g, (page, node) => expect(node).toBe(page.winner)],
   [/random|after a tie|among equal/g, page => expect(listTied(page)).toContain(page.winner)],
   [/(\d) (?:equal nodes|nodes are equal)/g, (page, count) => expect(listTied(page)).toHaveLength(Number(count))],
@@ -104,17 +102,17 @@ const CLAIMS: Claim[] = [
   [/^Only n\d can run|the only node|no other node/g, page => expect(page.candidates).toEqual([page.winner])],
   [
     /the only node with (\S+)\./g,
-    (page, label) => expect(readCell(page, page.winner, ['verdict'])).toMatch(label.split('=')[1]!),
+    (page, label) => expect(readPart(page.drawing, `${page.winner}/labels`)).toMatch(label.split('=')[1]!),
   ],
   [
     /tolerates \S+(?: node’s)? taint/g,
-    ({ drawing, winner }) => expect(readPart(drawing, `${winner}/taint`)).toContain('gpu'),
+    ({ drawing, winner }) => expect(readPart(drawing, `${winner}/lid/0`)).toContain('gpu'),
   ],
   [
     /((?:n\d and )?n\d|\d nodes|\d|one node|one) (?:lacks?|is|are|would exceed) (CPU|memory|the labels|tainted|maxSkew)/g,
     (page, subject, cause) => {
       const rejected = listDrawnNodes(page.drawing).filter(name =>
-        VERDICT_BY_REJECTION[cause]!.test(page.candidates.includes(name) ? '' : readCell(page, name, ['verdict'])!),
+        VERDICT_BY_REJECTION[cause]!.test(page.candidates.includes(name) ? '' : readVerdict(page.drawing, name)),
       )
       expect(rejected).toEqual(expect.arrayContaining(subject.match(/n\d/g) ?? []))
       expect(rejected.length).toBeGreaterThanOrEqual(Number.parseInt(subject) || 1)
@@ -124,15 +122,15 @@ const CLAIMS: Claim[] = [
     /preempt(?:s|ed) (.+?) on (n\d)/g,
     (page, victims, node) => {
       expect(node).toBe(page.winner)
-      expect(readCell(page, node, ['victims'])).toContain(victims.split(',')[0])
+      expect(readVerdict(page.drawing, node)).toContain(victims.split(',')[0])
     },
   ],
 ]
 
-function checkCaption(drawing: StepDrawing, winner: string): void {
+function checkCaption(drawing: StepDrawing, chart: SchedulingChart, winner: string): void {
   const caption = drawing.caption.replaceAll(/\s/g, ' ')
-  const isRuledOut = (name: string) => listCells(drawing, name).some(({ verdict }) => verdict === 'failed')
-  const page = { drawing, winner, candidates: listDrawnNodes(drawing).filter(name => !isRuledOut(name)) }
+  const isRuledOut = (name: string) => chart.nodes.some(node => node.name === name && node.rejection)
+  const page = { drawing, chart, winner, candidates: listDrawnNodes(drawing).filter(name => !isRuledOut(name)) }
   const claims = CLAIMS.flatMap(([pattern, check]) => [...caption.matchAll(pattern)].map(match => ({ match, check })))
 
   try {
@@ -149,8 +147,9 @@ it('gives a reason for each winner, and the page shows that it is true', () => {
     const frames = playScene(scene, input)
 
     for (const drawing of drawInEnglish(frames)) {
-      const { stage, chosen } = frames[drawing.index]!.chart as SchedulingChart
-      if (chosen && ['total', 'bind', 'next'].includes(stage)) checkCaption(drawing, chosen)
+      const chart = frames[drawing.index]!.chart as SchedulingChart
+      const { stage, chosen } = chart
+      if (chosen && ['total', 'bind', 'next'].includes(stage)) checkCaption(drawing, chart, chosen)
     }
   })
 

@@ -27,19 +27,6 @@ const REASON_BY_RULE = {
   refusal: 'existing pods anti-affinity',
 }
 
-const WORDS_BY_FILTER: Record<string, RegExp> = {
-  NodeUnschedulable: /cordoned/,
-  TaintToleration: /taint/,
-  NodeAffinity: /label|zone=/,
-  NodePorts: /port/,
-  NodeResourcesFit: /free|room|^needs .+, has \d/,
-  PodTopologySpread: /skew|label/,
-  InterPodAffinity: /pod|anti-affinity|refused|label| (?:is|are) /,
-}
-
-/** A node that passes may say how it meets the pod's rule. */
-const RE_PASSED = /^fits$|^zone=| tolerated$| (?:is|are) /
-
 export function readPart({ parts }: StepDrawing, id: string): string | undefined {
   const part = parts.find(candidate => candidate.id === id)
   return (
@@ -62,13 +49,6 @@ export function listCells(drawing: StepDrawing, node: string): DrawnCell[] {
       const verdict = marks.includes('var(--failure)') ? 'failed' : passed
       return { row: id.slice(`${node}/row/`.length), text: readPart(drawing, id)!, verdict }
     })
-}
-
-/** The required labels are above the scores, and every scored node has them. */
-function listScoreCells(drawing: StepDrawing, node: string): DrawnCell[] {
-  const cells = listCells(drawing, node)
-  expect(cells.filter(({ row, verdict }) => row === 'labels' && verdict !== 'passed')).toEqual([])
-  return cells.filter(({ row }) => row !== 'labels')
 }
 
 /** The words with which the scheduler rejects a node for a row's filter. */
@@ -134,58 +114,12 @@ function checkPreemptionCells({ record }: DrawnStep, { name }: NodeVerdict, cell
   )
 }
 
-/** Reads the winners off the drawn numbers, as the audience would. */
-function checkBriefScores(step: DrawnStep, nodes: NodeVerdict[]): void {
-  const { chart, drawing, record } = step
-  const best = record.decision.best.filter(name => nodes.some(node => node.name === name))
-
-  const sums = nodes.map(node => {
-    const cells = listScoreCells(drawing, node.name).filter(({ row }) => !row.startsWith('preferred/'))
-    const values = Object.fromEntries(cells.map(({ row, text }) => [row, Number.parseInt(text)]))
-    const { 'free-cpu': cpu, 'free-memory': memory, mean, sum, tie, ...points } = values
-    if (cpu !== undefined) points.NodeResourcesFit = Math.floor((cpu + memory!) / 2)
-    const shownSum = Object.values(points).reduce((a, b) => a + b, 0)
-
-    expect(node.weighted).toMatchObject(Object.fromEntries(Object.entries(points).filter(([, value]) => value !== 0)))
-    expect(mean ?? sum ?? shownSum).toBe(shownSum)
-    expect(tie !== undefined).toBe(chart.stage !== 'score' && record.decision.best.length > 1)
-    if (tie === undefined) expect(sum !== undefined).toBe(Object.keys(points).length > 1)
-    else expect(cells.at(-1)!.text).toBe(best.includes(node.name) ? 'equal' : 'lower')
-    return shownSum
-  })
-  if (chart.stage === 'score') return
-
-  const leaders = nodes.filter((_, index) => sums[index] === Math.max(...sums))
-  expect(leaders.map(({ name }) => name).sort()).toEqual(best.sort())
-  expect(drawing.parts.map(({ id }) => id).filter(id => id.endsWith('/chosen'))).toEqual([`${record.nodeName}/chosen`])
-}
-
-function checkBriefTable(step: DrawnStep): void {
-  const { chart, drawing, record } = step
-  const nodes = record.decision.nodes.filter(({ name }) => listDrawnNodes(drawing).includes(name))
-  const isScored = !record.decision.scoringSkipped && chart.stage !== 'filter'
-  const feasible = nodes.filter(node => node.feasible)
-
-  for (const node of nodes.filter(candidate => !isScored || !candidate.feasible)) {
-    const [cell, ...others] = listCells(drawing, node.name)
-    const fits = node.feasible || (node.name === record.nodeName && ['bind', 'next'].includes(chart.stage))
-
-    expect(cell!.verdict).toBe(fits ? 'passed' : 'failed')
-    expect(cell!.text).toMatch(fits ? RE_PASSED : WORDS_BY_FILTER[node.firstFailure!.plugin]!)
-    if (others.length > 0) checkPreemptionCells(step, node, others)
-  }
-
-  if (chart.stage === 'preferred')
-    feasible.forEach(node => checkScoreCells(step, node, listScoreCells(drawing, node.name)))
-  else if (isScored) checkBriefScores(step, feasible)
-}
-
-/** Every row and cell. */
+/** Every row and cell. A brief chart has none. */
 export function checkTable(step: DrawnStep): void {
-  const { decidingPlugins, stage } = step.chart
-  if (decidingPlugins && stage !== 'pending' && stage !== 'required') checkBriefTable(step)
-  else checkFullTable(step)
+  if (step.chart.decidingPlugins)
+    return expect(step.drawing.parts.filter(({ id }) => /(?:^|\/)row\//.test(id))).toEqual([])
 
+  checkFullTable(step)
   checkFailure(step)
 }
 
@@ -239,15 +173,19 @@ function checkFailure({ chart, drawing, record }: DrawnStep): void {
 /** The pod is in the node that it was bound to, and its victims have left. */
 export function checkJars({ chart, drawing, record }: DrawnStep): void {
   const isBound = record.nodeName !== undefined && (chart.stage === 'bind' || chart.stage === 'next')
-  const listNodesWith = (isMatch: (part: StepDrawing['parts'][number]) => boolean) =>
-    drawing.parts.filter(isMatch).map(({ id }) => id.split('/')[0])
-  const isSolidPod = ({ id, marks }: { id: string; marks: string }) =>
-    id.endsWith(`/pod/${chart.pod.name}`) && /<rect [^>]*fill="var\(--actor-kubelet\)"/.test(marks)
+  const listNodesWith = (isMatch: (part: StepDrawing['parts'][number]) => boolean) => [
+    ...new Set(drawing.parts.filter(isMatch).map(({ id }) => id.split('/')[0])),
+  ]
+  // Its outline is the part's first element. In a crowded jar, it shares a block with the replica below it.
+  const isSolid = (marks: string) => !/^<[^>]*stroke-dasharray/.test(marks)
+  const holders = listNodesWith(({ id, marks }) => id.endsWith(`/pod/${chart.pod.name}`) && isSolid(marks))
+  const isShared =
+    isBound && listNodesWith(({ id, marks }) => id.includes('/pod/') && /\+\d/.test(marks)).includes(record.nodeName)
+  const hasLeft = ({ id, marks }: StepDrawing['parts'][number]) =>
+    id.includes('/pod/') && marks.includes('line-through') && !isSolid(marks)
 
-  expect(listNodesWith(isSolidPod)).toEqual(isBound ? [record.nodeName] : [])
-  expect(listNodesWith(({ id }) => /^[^/]+\/victims$/.test(id) && !id.startsWith('row/'))).toEqual(
-    isBound && record.preemption ? [record.nodeName] : [],
-  )
+  if (holders.length > 0 || !isShared) expect(holders).toEqual(isBound ? [record.nodeName] : [])
+  expect(listNodesWith(hasLeft)).toEqual(isBound && record.preemption ? [record.nodeName] : [])
 }
 
 /** Also on the nodes that aren't drawn, a rule about other pods fails if and only if its plugin rejects the node. */

@@ -31,29 +31,33 @@ describe('the last page', () => {
     [
       'B goes to n2, the only node with disk=ssd.',
       { nodes: createNodes({}, SSD), pod: { nodeSelector: SSD.labels } },
-      { 'n2/row/verdict': 'disk=ssd' },
+      { 'n1/verdict': 'no disk label', 'n2/verdict': 'has disk=ssd' },
     ],
     [
       'Only n2 can run B: n1 lacks CPU; B tolerates n2’s taint.',
       { nodes: createNodes({ cpu: 1 }, GPU_TAINT), pod: TOLERANT },
-      { 'n1/row/verdict': 'needs 2 CPUs, has 1', 'n2/row/verdict': 'gpu tolerated' },
+      { 'n1/verdict': 'only 1 CPU free', 'n2/verdict': 'taint tolerated' },
     ],
     [
       'B goes to n3, which would stay emptier than n2. Filter: n1 lacks the labels.',
       { nodes: createNodes({}, SSD, { ...SSD, cpu: 8 }), pod: { nodeSelector: SSD.labels } },
-      { 'n3/row/labels': 'disk=ssd', 'n2/row/mean': '68', 'n3/row/mean': '81' },
+      { 'n3/labels': 'disk=ssd', 'n2/verdict': '50% free with B', 'n3/verdict': '75% free' },
     ],
     [
       'B goes to n1, which would stay emptier than n2. B tolerates the node’s taint.',
       { nodes: createNodes({ ...GPU_TAINT, cpu: 8 }, {}), pod: TOLERANT },
-      { 'n1/taint': 'taint: gpu NoSchedule' },
+      { 'n1/lid/0': 'taint: gpu' },
     ],
     [
       'B goes to n2, which has fewer taints to avoid than n1.',
       { nodes: createNodes({ cpu: 16, taints: ['spot:PreferNoSchedule'] }, {}) },
-      { 'n1/row/TaintToleration': '0', 'n2/row/TaintToleration': '300' },
+      { 'n1/verdict': 'emptier, but has a taint to avoid', 'n2/verdict': 'no taint to avoid' },
     ],
-    ['B goes to n1: a random pick among 3 equal nodes.', { nodes: createNodes({}, {}, {}) }, { 'n3/row/tie': 'equal' }],
+    [
+      'B goes to n1: a random pick among 3 equal nodes.',
+      { nodes: createNodes({}, {}, {}) },
+      { 'n1/verdict': 'random pick', 'n3/verdict': 'just as good' },
+    ],
     [
       'B goes to n3, the best of the nodes left: n1 already has a pod with app=db.',
       {
@@ -61,24 +65,27 @@ describe('the last page', () => {
         pods: [{ name: 'db', node: 'n1' }],
         pod: createAntiAffinity('db', HOSTNAME),
       },
-      { 'n1/row/verdict': 'db is here', 'n3/row/mean': '81' },
+      { 'n1/verdict': 'db is here', 'n3/verdict': '75% free' },
     ],
     [
       'B fit nowhere, so it preempted batch on n1: its priority (10) is higher.',
       { nodes: createNodes({}), pods: [{ name: 'batch', node: 'n1', cpu: 3 }], pod: { priority: 10 } },
-      { 'n1/row/victims': 'batch', 'n1/row/priority': '0' },
+      { 'n1/verdict': 'preempts batch', 'n1/pod/batch': 'batch · priority 0' },
     ],
     [
       'Replica web-2 goes to n2: a random pick among the nodes with the fewest replicas.',
       { nodes: createNodes({}, {}, {}), pod: createDeployment('web', 2, createSpec({})) },
-      { 'n1/row/PodTopologySpread': '100', 'n2/row/PodTopologySpread': '200' },
+      { 'n1/verdict': 'has web-1', 'n2/verdict': 'random pick' },
     ],
   ])('says: %s', (caption, input, parts) => {
     expect(readLastPage(input)).toMatchObject({ caption, ...parts })
   })
 
-  it.each([undefined, { points: true }])('says what a binding is in the talk’s example, with %j', input => {
-    expect(readLastPage(input).caption).toBe('Bind: one write sets spec.nodeName to node-2. Nothing runs yet.')
+  it('says what a binding is in the talk’s example', () => {
+    expect(readLastPage().caption).toBe('Bind: the scheduler writes one field. It starts nothing.')
+    expect(readLastPage({ points: true }).caption).toBe(
+      'Bind: one write sets spec.nodeName to node-2. Nothing runs yet.',
+    )
   })
 
   it('has a user’s wording of `bound`', () => {
@@ -89,20 +96,19 @@ describe('the last page', () => {
     expect(readPage(drawings.at(-1)!).caption).toBe('B is on n1.')
   })
 
-  it('has each running pod’s name and request on its bar', () => {
+  it('has each running pod’s name and request on its block', () => {
     const pods = [
       { name: 'dns', node: 'n1', cpu: '275m' },
       { name: 'logs', node: 'n1', cpu: '200m' },
     ]
     const page = readLastPage({ nodes: createNodes({ cpu: 2 }), pods, pod: { cpu: 1 } })
 
-    expect(page).toMatchObject({ 'n1/pod/dns': 'dns: 275m', 'n1/pod/logs': 'logs: 200m' })
-    expect(page).not.toHaveProperty(['n1/covered/label'])
+    expect(page).toMatchObject({ 'n1/pod/dns': 'dns · 275m', 'n1/pod/logs': 'logs · 200m' })
   })
 
-  it.each([4, 5])('compares a shortage with the request, among the scores of %i nodes', count => {
+  it.each([4, 5])('says how little is free, among the scores of %i nodes', count => {
     const nodes = createNodes({}, { cpu: 11 }, { cpu: 14 }, {}, {}).slice(0, count)
-    expect(readLastPage({ nodes, pod: { cpu: 10 } })['n1/row/verdict']).toBe('needs 10, has 4')
+    expect(readLastPage({ nodes, pod: { cpu: 10 } })['n1/verdict']).toBe('only 4 CPUs free')
   })
 })
 
@@ -111,16 +117,17 @@ describe('replicas with preferred labels', () => {
 
   it('say when spreading outweighs the preference, whose rules are whole', () => {
     expect(readReplica(-2)).toMatchObject({
-      'caption': 'Spreading sends replica shop-2 to n2, although n1 matches the preferred labels better.',
-      'pod/field/0': 'nodeAffinity: preferred 80: server-location=north 20: storage-class=fast-flash',
+      caption: 'Spreading sends replica shop-2 to n2, although n1 matches the preferred labels better.',
+      pod: expect.stringContaining(
+        'prefers server-location=north (weight 80) prefers storage-class=fast-flash (weight 20)',
+      ),
     })
   })
 
-  it('keep the row for spreading, and compare the winner with the runner-up', () => {
+  it('compare the winner with the runner-up', () => {
     expect(readReplica(-1)).toMatchObject({
       'caption': 'Replica shop-3 goes to n1: it matches the preferred labels better than n2.',
-      'row/PodTopologySpread': 'Away from replicas',
-      'n2/row/sum': '260',
+      'n1/verdict': expect.stringMatching(/^server-location= ?north/),
     })
   })
 })

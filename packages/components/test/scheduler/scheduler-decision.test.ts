@@ -54,11 +54,31 @@ describe("the scheduler's decision", () => {
       expect(plugins.reduce((sum, { name }) => sum + score.plugins[name]!, 0)).toBe(score.total)
   })
 
-  it('sends the next replica elsewhere because of spreading', () => {
-    expect(getTotals(playScene(scene), 'next')).toEqual({ 'node-1': 602, 'node-2': 523, 'node-4': 607 })
-    expect(getCaptions(playScene(scene)).at(-1)).toBe(
-      'Replica C avoids B’s node. node-4 has more free memory than node-1.',
-    )
+  it('sends the other two replicas elsewhere because of spreading', () => {
+    const frames = playScene(scene)
+    const { parts } = drawInEnglish(frames).at(-1)!
+
+    expect(getTotals(frames, 'next')).toEqual({ 'node-1': 602, 'node-2': 523, 'node-4': 607 })
+    expect(getCaptions(frames).at(-1)).toBe('Spreading earns points too, so A and C avoid B’s node.')
+    expect(parts.map(({ id }) => id).filter(id => /\/pod\/\w/.test(id))).toEqual([
+      'node-1/pod/A',
+      'node-2/pod/B',
+      'node-4/pod/C',
+    ])
+  })
+
+  it.each([
+    [undefined, undefined, false],
+    [true, undefined, true],
+    [undefined, ['Where?'], true],
+    [false, ['Where?'], false],
+  ])('with points=%j and captions=%j, has a table: %j', (points, captions, hasTable) => {
+    const frames = playScene(scene, getTagInput('SchedulerDecision', { points, captions }))
+    expect(drawInEnglish(frames).some(({ parts }) => parts.some(({ id }) => id.startsWith('row/')))).toBe(hasTable)
+  })
+
+  it('tells a screen reader each node’s verdict', () => {
+    expect(drawInEnglish(playScene(scene))[1]!.altText).toMatch(/node-3 \(2\sCPUs\): full\. .*taint: gpu\): tainted/)
   })
 
   it('doesn’t credit spreading when the same node wins again', () => {

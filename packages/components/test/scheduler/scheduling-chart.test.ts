@@ -16,13 +16,14 @@ import { drawPortraitScene, drawScene } from '../../src/draw-scene.ts'
 import scene from '../../src/scheduler/scheduler-decision.ts'
 import { recordScheduling } from '../../src/scheduler/script/record-scheduling.ts'
 import { checkJars, checkPodRules, checkTable, listDrawnNodes, readPart } from './check-scheduling-chart.ts'
+import { checkVerdicts } from './check-verdicts.ts'
 import { schedulerInputs } from './scheduler-inputs.ts'
 
 /** From a baseline to the top of a capital letter at the smallest size. */
 const TEXT_HEIGHT = 14
 
 const translators = ['en', 'fr'].map(language => createTranslator(language, readMessages(language)))
-/** Its pod's card is cut after a line that has no room for an ellipsis. */
+/** Its pod has more rules than its card has room for. */
 const examples = fc.sample(schedulerInputs, { seed: 918273, numRuns: 1 })
 const inputs = fc.sample(schedulerInputs, { examples, numRuns: scaleRuns(8, 5) })
 
@@ -108,6 +109,7 @@ describe.each(inputs.map((input, index) => ({ input, index })))('random input $i
       const { decision } = step.record
 
       expect(new Set(nodes.map(({ label }) => label)).size).toBe(nodes.length)
+      checkVerdicts(step)
       checkTable(step)
       checkJars(step)
       checkPodRules(step)
@@ -116,10 +118,10 @@ describe.each(inputs.map((input, index) => ({ input, index })))('random input $i
     }
   })
 
-  it('keeps at most five nodes in their columns, among them every winner', () => {
+  it('keeps at most five jars in their size and place, among them every winner', () => {
     const steps = getSteps()
     const listColumns = ({ drawing }: DrawnStep) =>
-      drawing.parts.filter(({ id }) => id.endsWith('/name')).map(({ id, x }) => [id, x])
+      drawing.parts.filter(({ id }) => listDrawnNodes(drawing).includes(id)).map(({ x, y, w, h }) => [x, y, w, h])
     const [first] = steps as [DrawnStep]
     const drawn = listDrawnNodes(first.drawing)
 

@@ -45,7 +45,11 @@ describe('the words above a jar', () => {
   it('name a share unless the jars show its resource', () => {
     const input = { nodes: createNodes({ cpu: 1 }, {}, { cpu: 8 }) }
 
-    expect(listVerdicts(input, 'cpu')).toEqual(['failed: only 1 CPU free', 'neutral: 50% free', 'chosen: 75% free'])
+    expect(listVerdicts(input, 'cpu')).toEqual([
+      'failed: only 1 CPU free',
+      'neutral: 50% free with B',
+      'chosen: 75% free',
+    ])
     expect(listVerdicts(input).at(-1)).toBe('chosen: 75% CPU free')
   })
 })

@@ -10,17 +10,36 @@ interface ReleasedNode extends Omit<CandidateNode, 'taint'> {
   taint?: string
 }
 
-export function upgradeSchedulingFrame(frame: SceneFrame): SceneFrame {
+export function upgradeSchedulingFrame(frame: SceneFrame, _: number, frames: readonly SceneFrame[]): SceneFrame {
   const { caption, chart } = frame
   if (!caption.key.startsWith('scenes.scheduler-decision.') && chart?.type !== 'scheduling') return frame
 
   const upgraded = {
     ...frame,
-    caption: { ...caption, params: { resource: 'cpu', outcome: '', detail: 'points', ...caption.params } },
+    caption: { ...caption, params: { resource: 'cpu', outcome: '', detail: 'points', story: '', ...caption.params } },
   }
   if (chart?.type !== 'scheduling') return upgraded
 
-  return { ...upgraded, chart: { ...chart, nodes: chart.nodes.map(node => upgradeNode(node, chart)) } }
+  const nodes = chart.nodes.map(node => upgradeNode(node, chart))
+  return { ...upgraded, chart: addLabels({ ...chart, nodes }, frames) }
+}
+
+/** Until 0.13.0, only the steps that compare labels had them. */
+function addLabels(chart: SchedulingChart, frames: readonly SceneFrame[]): SchedulingChart {
+  const [required, preferred] = ['required', 'preferred'].map(
+    stage =>
+      frames.flatMap(({ chart }) => (chart?.type === 'scheduling' && chart.stage === stage ? [chart] : []))[0]?.labels,
+  )
+  if (chart.nodes.some(node => node.requiredLabels ?? node.preferredLabels) || !(required ?? preferred)) return chart
+
+  const labelRules = chart.pod.labelRules ?? [...(required?.rules ?? []), ...(preferred?.rules ?? [])]
+  const nodes = chart.nodes.map(node => ({
+    ...node,
+    requiredLabels: required?.nodes.find(({ name }) => name === node.name),
+    preferredLabels: preferred?.nodes.find(({ name }) => name === node.name),
+  }))
+
+  return { ...chart, pod: { ...chart.pod, labelRules }, nodes }
 }
 
 function upgradeNode(node: CandidateNode, { pod }: SchedulingChart): CandidateNode {

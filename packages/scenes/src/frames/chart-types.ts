@@ -118,6 +118,10 @@ export interface NodePod {
   name?: string
   /** What it requests of the node's `resource`. */
   amount: number
+  /** What it requests of each of the node's `resources`. */
+  amounts?: Readonly<Record<string, number>>
+  /** The name of the first pod with the same owner. Missing for a replica of the pod that is being scheduled. */
+  owner?: string
   priority: number
   /** Whether a rule matches it, or it is an earlier replica. */
   isMatch: boolean
@@ -158,7 +162,7 @@ export interface CandidateNode {
   /** Allocatable, in cores. */
   cpu: number
   resource: NodeResource
-  /** Each resource that the pod requests, and the number of pods. */
+  /** CPU, memory, each other resource that the pod requests, and the number of pods. */
   resources?: readonly NodeResource[]
   taint?: NodeTaint
   /** It is only counted, because the chart has room for five nodes. */
@@ -263,9 +267,11 @@ export interface SchedulingChart {
   labels?: LabelComparison
   /** The score plugins that give points. Empty if the scheduler skipped scoring. */
   plugins: readonly ScorePlugin[]
-  /** Makes the chart brief: it shows only these scores, and the filters' result in one row. */
+  /** Makes the chart brief: it has no table, and explains the choice by these scores. */
   decidingPlugins?: readonly ScorePlugin[]
   chosen?: string
+  /** The replicas that the same step places after this one. Each is alone on its node, like this one. */
+  laterPods?: readonly { name: string; node: string }[]
   /** The FailedScheduling message, or the kubelet's. */
   failure?: string
   /** The only node that is checked: by its kubelet after `nodeName`, or by the scheduler for a DaemonSet's pod. */

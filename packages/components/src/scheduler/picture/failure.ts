@@ -1,11 +1,19 @@
-import type { ChartCanvas, LabelStyle } from '#scenes/charts'
 /** The FailedScheduling event that the scheduler writes when no node fits, or the kubelet's rejection. */
+import type { ChartCanvas, LabelStyle } from '#scenes/charts'
 import type { Box } from '#scenes/shapes'
-import { createBox, createLabel, fillBox, measureLabel, slideIn } from '#scenes/charts'
+import {
+  clampLines,
+  createBox,
+  createLabel,
+  fadeIn,
+  fillBox,
+  LEAD,
+  LINE_HEIGHT,
+  measureLabel,
+  TRIP,
+  wrapAnywhere,
+} from '#scenes/charts'
 import { paper, red } from '#scenes/shapes'
-import { clampLines, wrapAnywhere } from './text.ts'
-import { LINE_HEIGHT } from './theme.ts'
-import { WRITTEN_AT } from './timing.ts'
 
 export interface FailureMessage {
   reason: string
@@ -16,13 +24,10 @@ export interface FailureMessage {
 
 const STYLE: LabelStyle = { size: 18 }
 const REASON_STYLE: LabelStyle = { ...STYLE, weight: 700, fill: red }
-const PADDING = { x: 12, y: 5, baseline: 17 }
+const PADDING = { x: 12, y: 3, baseline: 17 }
 /** For the bold reason at the start. */
 const WRAP_MARGIN = 14
-const MAX_LINES = { twoRows: 2, threeRows: 4 }
-/** A phone would shrink a taller chart until its text is hard to read. */
-const MAX_PORTRAIT_HEIGHT = 700
-const SLIDE_DISTANCE = 20
+const MAX_LINES = { twoRows: 2, threeRows: 3, portrait: 6 }
 
 export function wrapFailure(
   { width, isPortrait }: ChartCanvas,
@@ -30,14 +35,13 @@ export function wrapFailure(
   reason = 'FailedScheduling',
 ): FailureMessage {
   const lines = wrapAnywhere(`${reason} ${message}`, width - 2 * PADDING.x - WRAP_MARGIN, STYLE)
-  if (isPortrait) return { reason, lines, rowCount: 0 }
+  if (isPortrait) return { reason, lines: clampLines(lines, MAX_LINES.portrait), rowCount: 0 }
 
   return { reason, lines: clampLines(lines, MAX_LINES.threeRows), rowCount: lines.length > MAX_LINES.twoRows ? 3 : 2 }
 }
 
 export function drawFailure(canvas: ChartCanvas, message: FailureMessage, { x, y, w }: Omit<Box, 'h'>): void {
-  const freeLines = Math.floor((MAX_PORTRAIT_HEIGHT - y - 2 * PADDING.y) / LINE_HEIGHT)
-  const lines = clampLines(message.lines, Math.max(freeLines, MAX_LINES.threeRows))
+  const { lines } = message
   const box = createBox(x, y, w, lines.length * LINE_HEIGHT + 2 * PADDING.y)
   const left = box.x + PADDING.x
   const getBaseline = (row: number) => box.y + PADDING.y + PADDING.baseline + row * LINE_HEIGHT
@@ -53,5 +57,5 @@ export function drawFailure(canvas: ChartCanvas, message: FailureMessage, { x, y
     ),
     lines.slice(1).map((line, row) => createLabel(left, getBaseline(row + 1), line, STYLE)),
   ]
-  canvas.add('failure', box, shapes, slideIn(0, SLIDE_DISTANCE, WRITTEN_AT))
+  canvas.add('failure', box, shapes, fadeIn(LEAD + TRIP))
 }

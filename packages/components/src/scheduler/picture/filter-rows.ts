@@ -1,5 +1,4 @@
 /** One row for each filter that rules out a node, or that the author wrote. */
-import type { ChartCanvas } from '#scenes/charts'
 import type {
   CandidateNode,
   ComparedNode,
@@ -11,6 +10,7 @@ import type {
   SchedulingChart,
 } from '#scenes/frames'
 import type { Cell, FilterRow, Row } from './row-types.ts'
+import type { Translate } from './text.ts'
 import {
   ADMISSION_ORDER,
   FILTER_ORDER,
@@ -23,9 +23,8 @@ import {
   VOLUME_BINDING,
 } from '../script/scheduler-filters.ts'
 import { NODE_AFFINITY, RESOURCES_FIT, TAINT_TOLERATION } from '../script/scheduler-plugins.ts'
+import { listResources } from './select-resources.ts'
 import { formatLabel, formatTaint, listNameTexts } from './text.ts'
-
-type Translate = ChartCanvas['t']
 
 /** The rows are in the order in which the scheduler runs them. `labels` is from the scene's `required` step. */
 export function listFilterRows(t: Translate, chart: SchedulingChart, labels: LabelComparison | undefined): FilterRow[] {
@@ -90,7 +89,6 @@ function createPluginRow(t: Translate, plugin: string): FilterRow {
     id: plugin,
     plugin,
     labels: [isCordon ? t('row.cordon') : plugin],
-    fields: plugin === VOLUME_BINDING ? ['volumes'] : [],
     getCell(node) {
       const rejection = getRejection(node)
       if (rejection?.plugin !== plugin) return createVerdict(true)
@@ -104,7 +102,6 @@ function createVolumeRow(t: Translate): FilterRow {
     id: VOLUME_BINDING,
     plugin: VOLUME_BINDING,
     labels: [t('row.volume')],
-    fields: ['volumes'],
     getCell: node =>
       getRejection(node)?.plugin === VOLUME_BINDING ? createVerdict(false, [t('elsewhere'), '']) : createVerdict(true),
   }
@@ -147,7 +144,6 @@ function listTaintRows(t: Translate, chart: SchedulingChart): FilterRow[] {
       id: 'taints',
       plugin: TAINT_TOLERATION,
       labels: [t(isAdmission(chart) ? 'row.no-execute' : 'row.taints')],
-      fields: ['tolerations'],
       getCell,
     },
   ]
@@ -174,7 +170,6 @@ function createLabelRow(t: Translate, comparison: LabelComparison): FilterRow {
     id: 'labels',
     plugin: NODE_AFFINITY,
     labels: [t('row.labels')],
-    fields: ['required'],
     details: keys.length > 1 ? keys.map(createKeyRow) : undefined,
     getValue: node => (keys.length > 1 ? [] : listTexts(findNode(node).labels)),
     getCell(node) {
@@ -190,10 +185,6 @@ export function listLabelTexts(t: Translate, labels: ComparedNode['labels']): st
   const values = labels.map(({ value }) => (value === undefined ? t('unlabelled') : value || '""'))
 
   return [pairs.join(', '), ...listNameTexts(values)]
-}
-
-function listResources({ resources, resource }: CandidateNode): readonly NodeResource[] {
-  return resources ?? [resource]
 }
 
 function getPodCount({ nodes }: SchedulingChart): NodeResource {
@@ -217,7 +208,6 @@ function createResourceRow(t: Translate, { name, unit, request }: NodeResource):
     id: name,
     plugin: RESOURCES_FIT,
     labels: [t('row.resource', { ...params, resource }), t('row.resource', { ...params, resource: '' })],
-    fields: [name],
     getValue,
     getCell: node => createVerdict(!parseShortages(getRejection(node)).includes(name), getValue(node)),
   }
@@ -245,7 +235,6 @@ function createPodRuleRow(t: Translate, rule: PodRule, index: number): FilterRow
     plugin: PLUGIN_BY_RULE[kind],
     cause: kind,
     labels: ['long', 'short'].map(length => t(`row.${kind}`, { length, selector, topology, maxSkew })),
-    fields: [`rule-${index}`],
     details: kind === 'spread' ? [createDetail('count'), createDetail('min')] : undefined,
     getCell: node => createVerdict(getResult(node).isMet, listResultTexts(t, rule, getResult(node))),
   }
@@ -284,8 +273,5 @@ export function fitFilterRows(t: Translate, rows: readonly FilterRow[], count: n
   }
   const labels = [t('row.filters', { others: count - 1 })]
 
-  return [
-    ...rows.slice(0, count - 1),
-    { id: 'filters', labels, fields: merged.flatMap(row => row.fields ?? []), getCell },
-  ]
+  return [...rows.slice(0, count - 1), { id: 'filters', labels, getCell }]
 }

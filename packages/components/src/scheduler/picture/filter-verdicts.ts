@@ -21,7 +21,7 @@ export function listDecidingLabels(t: Translate, compared: ComparedNode | undefi
 export function describeRequiredLabels(t: Translate, { requiredLabels }: CandidateNode, isMatch: boolean): string[] {
   const texts = listDecidingLabels(t, requiredLabels)
   const hasValue = requiredLabels?.labels.find(({ isDeciding }) => isDeciding)?.value !== undefined
-  const sentences = hasValue ? texts.map(labels => t('jar.has', { what: labels })) : []
+  const sentences = hasValue ? texts.map(labels => t('jar.has', { labels })) : []
 
   // A rule may also select by the node's name.
   return [...sentences, ...texts, t(isMatch ? 'jar.matches' : 'jar.no-match')]
@@ -43,7 +43,7 @@ function describeShortage(t: Translate, node: CandidateNode, drawnResource: stri
   const resource = stripPrefix(name).replace('ephemeral-', '')
   const count = allocatable - requested
 
-  if (allocatable === 0) return [t('jar.lacks', { resource })]
+  if (allocatable === 0 && name !== 'pods') return [t('jar.lacks', { resource })]
   if (count <= 0) return [name === 'cpu' && isDrawn ? t('jar.full') : t('none-free', { resource }), t('jar.full')]
 
   const params = { quantity: formatAmount(t, unit, count), count }
@@ -66,7 +66,7 @@ export function describeRejection(
   if (plugin === NODE_AFFINITY) return describeRequiredLabels(t, node, false)
   if (plugin === TAINT_TOLERATION && !chart.pod.tolerations?.length) return [t('jar.tainted')]
   if (id === MISSING_CLAIM) return [t('jar.missing-claim')]
-  if (lacksDomain) return [t('no-label', { name: stripPrefix(rule!.topologyKey!) }), t('jar.no-match')]
+  if (lacksDomain) return [t('no-label', { name: stripPrefix(rule!.topologyKey!) }), t('unlabelled')]
 
   const result = rule && node.ruleResults![chart.podRules!.indexOf(rule)]!
   const params = {

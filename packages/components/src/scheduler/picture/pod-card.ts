@@ -1,247 +1,226 @@
-/** The pod as the API server has it: its name, its phase, the fields that the scheduler reads, and its node. */
+/** The pod as the API server has it: its name, what it asks for, and its node. */
 import type { ChartCanvas, LabelStyle } from '#scenes/charts'
 import type { SchedulingChart } from '#scenes/frames'
 import type { Box, Shape } from '#scenes/shapes'
-import type { PodField } from './pod-fields.ts'
+import type { Translate } from './text.ts'
 import {
+  centreLabel,
   CHANGE,
+  clampLines,
   createBox,
   createLabel,
   createOverlay,
+  drawComponentBox,
   fadeIn,
   fillBox,
-  HIGHLIGHT,
   LEAD,
   measureLabel,
+  pickFittingText,
+  wrapAnywhere,
+  wrapFittingText,
 } from '#scenes/charts'
-import { createPath, getColour, getHexagonPathData, ink, paper, soft } from '#scenes/shapes'
+import { drawHexagonPod } from '#scenes/jars'
+import { createCross, createPath, getColour, getHexagonPathData, ink, paper, red, soft } from '#scenes/shapes'
 import { getTargetLabel, getUncutName, isAdmission } from '../script/scheduler-filters.ts'
 import { isBoundTo } from '../script/scheduler-plugins.ts'
-import { clampLines, pickFittingText, wrapAnywhere } from './text.ts'
+import { describeRequests, listBlockingRules, listPodRules } from './pod-rules.ts'
 import { ACCENT, ON_ACCENT } from './theme.ts'
-import { POD_LANDS_AT, WRITTEN_AT } from './timing.ts'
+import { getWrittenTime } from './timing.ts'
 
-/** A scene's fields, wrapped to its card. */
+interface CardItem {
+  /** From the fullest wording to the shortest. */
+  texts: readonly string[]
+  style: LabelStyle
+}
+
+/** Positions are from the card's top left corner. */
 export interface CardContent {
-  /** The pod's name, if it needs lines of its own below the title. */
-  nameLines: string[]
-  fields: PodField[]
-  /** Without the title and `nodeName`. */
-  lineCount: number
-  size: number
-  lineHeight: number
+  runs: { text: string; x: number; row: number; style: LabelStyle }[]
+  /** Where `nodeName` is. */
+  field: Box
+  height: number
 }
 
-const TITLE = { height: 29, baseline: 22, radius: 10, indent: 31, gap: 8, style: { size: 20, weight: 700 } }
-/** The baseline is a share of the line's height. */
-const FIELD = { margin: 3, padding: 3, baseline: 0.78, indent: 10 }
-const LARGE = { size: 20, lineHeight: 25 }
-const SMALL = { size: 18, lineHeight: 21 }
-const NAME_STYLE = { ...TITLE.style, size: SMALL.size }
+/** The height of the card's first row, and of the stages beside it. */
+export const STRIP_HEIGHT = 44
+
+const ROW = { height: 23, baseline: 29, padding: 10, gap: 20, firstGap: 6 }
+const HEXAGON = { w: 30, h: 34, iconRadius: 13, gap: 8 }
+const FIELD = { height: 32, margin: 6, padding: 8, prefix: 'nodeName: ', crossWidth: 26 }
+const FIELD_STYLE = { mono: true, size: 20, weight: 600 }
+const POD_STYLE = { weight: 700, fill: getColour('kubelet') }
+const RULE_STYLE = { size: 19, weight: 600, fill: ink }
 const MAX_NAME_LINES = 3
-const NODE_NAME = 'nodeName: '
-const PADDING_BOTTOM = 3
 
-export function getCardHeight(content: Omit<CardContent, 'fields'>): number {
-  return getTitleHeight(content) + (content.lineCount + 1) * content.lineHeight + PADDING_BOTTOM
+function hasFailed({ failure }: SchedulingChart): boolean {
+  return failure !== undefined
 }
 
-function getTitleHeight({ nameLines }: Pick<CardContent, 'nameLines'>): number {
-  return TITLE.height + nameLines.length * SMALL.lineHeight
+/** The pods that have a node by the end of the step. */
+export function listPlacements(chart: SchedulingChart): { pod: string; node: string }[] {
+  const node = chart.nodes.find(candidate => isBoundTo(chart, candidate))
+  const later = (chart.laterPods ?? []).map(({ name, node }) => ({ pod: name, node }))
+  const placements = node ? [{ pod: chart.pod.name, node: getUncutName(node) }, ...later] : []
+
+  return placements.sort((a, b) => Number(a.pod > b.pod) - Number(a.pod < b.pod))
 }
 
-/** The width at which the name fits beside the phase. */
-export function measureTitle({ name, phase }: SchedulingChart['pod']): number {
-  return Math.ceil(TITLE.indent + measureLabel(name, NAME_STYLE) + measureLabel(phase) + 2 * TITLE.gap)
+/** Once the pod has failed, the rules that hold it back come first, in red. */
+export function listCardItems(t: Translate, chart: SchedulingChart): CardItem[] {
+  const blocking = hasFailed(chart) ? listBlockingRules(t, chart) : []
+  const others = listPodRules(t, chart).filter(({ id }) => !blocking.some(rule => rule.id === id))
+  const requests = describeRequests(t, chart)
+
+  return [
+    ...(requests.length > 0 ? [{ texts: requests, style: POD_STYLE }] : []),
+    ...(hasFailed(chart) && isAdmission(chart)
+      ? [{ texts: [FIELD.prefix + getTargetLabel(chart), 'nodeName'], style: RULE_STYLE }]
+      : []),
+    ...blocking.map(({ texts }) => ({ texts, style: { ...RULE_STYLE, weight: 700, fill: red } })),
+    ...others.map(({ texts }) => ({ texts, style: RULE_STYLE })),
+  ]
 }
 
-function wrapName(pod: SchedulingChart['pod'], width: number): string[] {
-  if (measureTitle(pod) <= width) return []
-  return clampLines(wrapAnywhere(pod.name, width - 2 * TITLE.gap, NAME_STYLE), MAX_NAME_LINES)
+function getFailureText({ failureReason }: SchedulingChart): string {
+  return failureReason ? `Failed: ${failureReason}` : 'Pending'
 }
 
-/**
- * Fits the fields into a card of at most this size, in large type if they all fit as they are.
- * Requests that aren't in `readIds` are left out first.
- */
-export function fitFields(
-  pod: SchedulingChart['pod'],
-  fields: readonly PodField[],
-  readIds: readonly string[],
-  width: number,
-  height: number,
+function getRowOffset(row: number): number {
+  return row > 0 ? ROW.firstGap + row * ROW.height : 0
+}
+
+/** The field has the same width in every step. */
+function measureField(charts: readonly SchedulingChart[]): number {
+  const texts = charts.flatMap(chart => [
+    `${FIELD.prefix}${isAdmission(chart) ? getTargetLabel(chart) : '?'}`,
+    ...listPlacements(chart).map(({ node }) => FIELD.prefix + node),
+    ...(hasFailed(chart) ? [getFailureText(chart)] : []),
+  ])
+
+  return Math.max(...texts.map(text => measureLabel(text, FIELD_STYLE))) + 2 * FIELD.padding
+}
+
+/** Fills the first row beside the field, and then up to `maxRows` more. What doesn't fit is counted. */
+export function layOutCard(
+  t: Translate,
+  chart: SchedulingChart,
+  charts: readonly SchedulingChart[],
+  { width, maxRows }: { width: number; maxRows: number },
 ): CardContent {
-  const maxWidth = width - 2 * (FIELD.margin + FIELD.padding)
-  const wrap = (size: number) =>
-    fields.map(field => ({
-      ...field,
-      lines: field.lines.flatMap((line, index) =>
-        wrapAnywhere(line, maxWidth - getIndent(field, index), { mono: true, size }),
-      ),
-    }))
+  const { name } = chart.pod
+  const left = ROW.padding + HEXAGON.w + HEXAGON.gap
+  const fieldWidth = Math.min(measureField(charts), width - 2 * FIELD.margin)
+  const nameWidth = Math.max(...charts.map(({ pod }) => measureLabel(pod.name, POD_STYLE)))
+  const isFieldBeside = left + nameWidth + ROW.padding + fieldWidth + FIELD.margin <= width
+  const getRight = (row: number) => width - ROW.padding - (row === 0 && isFieldBeside ? fieldWidth + FIELD.margin : 0)
 
-  const nameLines = wrapName(pod, width)
-  const large = { ...LARGE, nameLines, fields: wrap(LARGE.size), lineCount: countLines(fields) }
-  if (countLines(large.fields) === large.lineCount && getCardHeight(large) <= height) return large
+  const nameLines = clampLines(wrapAnywhere(name, width - ROW.padding - left, POD_STYLE), MAX_NAME_LINES)
+  const runs: CardContent['runs'] =
+    name.length > 1 ? nameLines.map((text, row) => ({ text, x: left, row, style: POD_STYLE })) : []
+  const lastRow = nameLines.length - 1 + maxRows
+  const getEnd = () => {
+    const last = runs.at(-1)
+    return last ? { row: last.row, x: last.x + measureLabel(last.text, last.style) + ROW.gap } : { row: 0, x: left }
+  }
 
-  const maxLines = Math.max(
-    0,
-    Math.floor((height - getCardHeight({ ...SMALL, nameLines, lineCount: 0 })) / SMALL.lineHeight),
-  )
-  const isUnread = ({ id, isRequest = false }: PodField) => isRequest && !readIds.includes(id)
-  const kept = dropUntilFitting(wrap(SMALL.size), maxLines, isUnread)
-  return { ...SMALL, nameLines, fields: kept, lineCount: Math.min(maxLines, countLines(kept)) }
-}
+  const items = listCardItems(t, chart)
+  for (const [index, { texts, style }] of items.entries()) {
+    const { row, x } = getEnd()
+    const count = `+${items.length - index}`
+    const reserved = index < items.length - 1 ? measureLabel(count) + ROW.gap : 0
+    const getRoom = (at: number, from: number) => getRight(at) - from - (at === lastRow ? reserved : 0)
+    const candidates = row < lastRow ? texts.slice(0, 1) : texts
+    const text = candidates.find(candidate => measureLabel(candidate, style) <= getRoom(row, x))
 
-/** The width at which no line wraps in small type, or touches the edge. */
-export function measureCard(fields: readonly PodField[]): number {
-  const widths = fields.flatMap(field =>
-    field.lines.map((line, index) => getIndent(field, index) + measureLabel(line, { mono: true, size: SMALL.size })),
-  )
-  return Math.ceil(Math.max(0, ...widths)) + FIELD.indent + 2 * (FIELD.margin + FIELD.padding)
-}
-
-function getIndent({ isFlat }: Pick<PodField, 'isFlat'>, lineIndex: number): number {
-  return lineIndex > 0 && !isFlat ? FIELD.indent : 0
-}
-
-function countLines(fields: readonly PodField[]): number {
-  return fields.flatMap(({ lines }) => lines).length
-}
-
-function dropUntilFitting(fields: PodField[], maxLines: number, isOptional: (field: PodField) => boolean): PodField[] {
-  const last = fields.findLast(isOptional)
-  if (!last || countLines(fields) <= maxLines) return fields
-
-  return dropUntilFitting(
-    fields.filter(field => field !== last),
-    maxLines,
-    isOptional,
-  )
-}
-
-/** On a crowded card, the requests that this step doesn't read give way, then the rules' last lines, then whole fields. */
-function selectFields({ fields, lineCount }: CardContent, isRead: (field: PodField) => boolean): PodField[] {
-  const kept = dropUntilFitting(fields, lineCount, field => Boolean(field.isRequest) && !isRead(field))
-  const counts = new Map(kept.map(field => [field, field.lines.length]))
-  let excess = countLines(kept) - lineCount
-
-  for (const minCount of [2, 1]) {
-    for (const field of kept.toReversed().sort((a, b) => Number(isRead(a)) - Number(isRead(b)))) {
-      const cut = Math.max(0, Math.min(excess, counts.get(field)! - minCount))
-      counts.set(field, counts.get(field)! - cut)
-      excess -= cut
+    if (text) {
+      runs.push({ text, x, row, style })
+    } else if (row < lastRow) {
+      const maxWidth = getRoom(lastRow, ROW.padding)
+      const lines = wrapFittingText(texts, maxWidth, lastRow - row, style)
+      const size = lines.some(line => measureLabel(line, style) > maxWidth) ? { size: 18 } : {}
+      runs.push(
+        ...lines.map((line, at) => ({ text: line, x: ROW.padding, row: row + 1 + at, style: { ...style, ...size } })),
+      )
+    } else {
+      runs.push({ text: count, x, row, style: { ...RULE_STYLE, fill: soft } })
+      break
     }
   }
 
-  const shortened = kept.map(field => cutLines(field, counts.get(field)!))
-  return dropUntilFitting(shortened, lineCount, field => !isRead(field)).slice(0, lineCount)
+  const textHeight = STRIP_HEIGHT + getRowOffset(getEnd().row)
+  const fieldTop = isFieldBeside ? FIELD.margin : textHeight - 2
+  const field = createBox(width - FIELD.margin - fieldWidth, fieldTop, fieldWidth, FIELD.height)
+  return { runs, field, height: Math.max(textHeight, fieldTop + FIELD.height + FIELD.margin) }
 }
 
-function cutLines(field: PodField, count: number): PodField {
-  const lines = field.lines.slice(0, count)
-  return count < field.lines.length ? { ...field, lines: lines.with(-1, `${lines.at(-1)}…`) } : field
+/** A longer name than one letter is beside the hexagon, which is then only an icon. */
+function drawHexagon(x: number, y: number, name: string): Shape[] {
+  const { w, h } = HEXAGON
+  if (name.length > 1)
+    return [
+      createPath(getHexagonPathData(x + w / 2, y + STRIP_HEIGHT / 2, HEXAGON.iconRadius), { fill: POD_STYLE.fill }),
+    ]
+
+  return drawHexagonPod(createBox(x, y + (STRIP_HEIGHT - h) / 2, w, h), { id: name, texts: [name], state: 'trial' })
 }
 
-/** Highlights the fields in `readIds`. */
-export function drawPodCard(
-  canvas: ChartCanvas,
-  chart: SchedulingChart,
-  content: CardContent,
-  readIds: readonly string[],
-  box: Box,
-): void {
-  const isRead = ({ id }: PodField) => readIds.includes(id)
-  const getFieldBox = (line: number, count: number) =>
-    createBox(
-      box.x + FIELD.margin,
-      box.y + getTitleHeight(content) + line * content.lineHeight,
-      box.w - 2 * FIELD.margin,
-      count * content.lineHeight,
-    )
-  const style = { mono: true, size: content.size }
+/** A name that is too long loses its start, because names differ at their end. */
+function drawNodeName(box: Box, node: string, prefix = FIELD.prefix): Shape[] {
+  const style = { ...FIELD_STYLE, fill: ON_ACCENT, maxWidth: box.w - FIELD.padding }
+  const maxLength = Math.floor(style.maxWidth / measureLabel('x', { ...style, size: 18 })) - prefix.length
+  const text = pickFittingText([prefix + node, `${prefix}…${node.slice(1 - maxLength)}`], style.maxWidth, style)
 
-  drawTitle(canvas, chart, content, box)
-
-  const fields = selectFields(content, isRead)
-  for (const [index, field] of fields.entries()) {
-    const fieldBox = getFieldBox(countLines(fields.slice(0, index)), field.lines.length)
-    const isHighlighted = isRead(field) && chart.stage !== 'bind'
-    const shapes = isHighlighted
-      ? createField(fieldBox, field, { ...style, fill: HIGHLIGHT.text }, HIGHLIGHT.fill)
-      : createField(fieldBox, field, { ...style, fill: ink })
-    canvas.add(`pod/field/${index}`, fieldBox, shapes, chart.stage !== 'pending' && fadeIn(LEAD))
-  }
-
-  drawNodeName(canvas, chart, getFieldBox(content.lineCount, 1), style)
+  return [fillBox(box, { r: 6, fill: ACCENT }), centreLabel(box, text, style)]
 }
 
-function drawTitle(canvas: ChartCanvas, { pod, stage }: SchedulingChart, { nameLines }: CardContent, box: Box): void {
-  const baseline = box.y + TITLE.baseline
-  const right = box.x + box.w - TITLE.gap
-  const maxWidth = right - measureLabel(pod.phase) - TITLE.gap - box.x - TITLE.indent
-  const name = pickFittingText([`Pod ${pod.name}`, pod.name, 'Pod'], maxWidth, TITLE.style)
-  const hexagon = getHexagonPathData(box.x + TITLE.indent / 2, box.y + TITLE.height / 2, TITLE.radius)
-  const createPhase = (phase: string) => [createLabel(right, baseline, phase, { anchor: 'end', fill: soft })]
-  const isRunning = pod.phase === 'Running'
+function drawFailure(box: Box, text: string): Shape[] {
+  const style = { weight: 700, fill: red, maxWidth: box.w - FIELD.crossWidth - FIELD.padding }
+  const left = box.x + (box.w - FIELD.crossWidth - Math.min(style.maxWidth, measureLabel(text, style))) / 2
 
-  const shapes = [
-    fillBox(box, { r: 6, fill: paper }),
-    createPath(hexagon, { fill: getColour('kubelet') }),
-    createLabel(box.x + TITLE.indent, baseline, name, { ...TITLE.style, maxWidth }),
-    ...nameLines.map((line, row) =>
-      createLabel(box.x + TITLE.gap, baseline + (row + 1) * SMALL.lineHeight, line, NAME_STYLE),
-    ),
-    ...(isRunning ? [] : createPhase(pod.phase)),
+  return [
+    fillBox(box, { r: 6, fill: paper, stroke: red, width: 2 }),
+    ...createCross(left + 10, box.y + box.h / 2),
+    createLabel(left + FIELD.crossWidth, box.y + box.h / 2 + 7, text, style),
   ]
-  canvas.add('pod', box, shapes, stage === 'next' && fadeIn(0))
-  if (!isRunning) return
-
-  // A pod is Pending until it has landed on its node.
-  const titleBox = { ...box, h: TITLE.height }
-  const overlays = [createOverlay(titleBox, createPhase('Pending'), [0, POD_LANDS_AT])]
-  canvas.add(`pod/phase/${pod.name}`, titleBox, createPhase(pod.phase), { ...fadeIn(POD_LANDS_AT), overlays })
 }
 
-function drawNodeName(canvas: ChartCanvas, chart: SchedulingChart, box: Box, style: LabelStyle): void {
-  const maxLength =
-    Math.floor((box.w - 2 * FIELD.padding) / measureLabel('x', { ...style, size: SMALL.size })) - NODE_NAME.length
-  const format = (value: string) => ({
-    lines: [NODE_NAME + (value.length > maxLength ? `…${value.slice(1 - maxLength)}` : value)],
-  })
-  if (isAdmission(chart))
-    return canvas.add(
-      'pod/node',
-      box,
-      createField(box, format(getTargetLabel(chart)), { ...style, fill: HIGHLIGHT.text }, HIGHLIGHT.fill),
-    )
+function drawField(canvas: ChartCanvas, chart: SchedulingChart, box: Box): void {
+  const id = chart.stage === 'next' ? `pod/node/${chart.pod.name}` : 'pod/node'
+  const written = fadeIn(getWrittenTime(chart))
+  if (hasFailed(chart)) return canvas.add(id, box, drawFailure(box, getFailureText(chart)), written)
+  if (isAdmission(chart)) return canvas.add(id, box, drawNodeName(box, getTargetLabel(chart)))
 
-  const emptyField = createField(box, format(canvas.t('not-set')), { ...style, fill: soft })
-  const node = chart.nodes.find(candidate => isBoundTo(chart, candidate))
-  if (!node) return canvas.add('pod/node', box, emptyField)
+  const unset = [centreLabel(box, `${FIELD.prefix}?`, { ...FIELD_STYLE, weight: 500, fill: soft })]
+  const [placement] = listPlacements(chart)
+  if (!placement) return canvas.add(id, box, unset)
 
-  const field = createField(box, format(getUncutName(node)), { ...style, fill: ON_ACCENT }, ACCENT)
-  if (chart.stage === 'bind') return canvas.add('pod/node', box, field, fadeIn(WRITTEN_AT))
-
-  // A further replica's field is empty until its binding arrives, even if the last replica went to the same node.
-  const overlays = [createOverlay(box, emptyField, [CHANGE, WRITTEN_AT])]
-  canvas.add(`pod/node/${chart.pod.name}`, box, field, { ...fadeIn(WRITTEN_AT), overlays })
+  // A further replica's field is empty until its binding arrives.
+  const overlays = chart.stage === 'next' ? [createOverlay(box, unset, [CHANGE, getWrittenTime(chart)])] : []
+  canvas.add(id, box, drawNodeName(box, placement.node), { ...written, overlays })
 }
 
-/** After a full line, the ellipsis replaces the last character. The label would otherwise be cut in the middle too. */
-function fitEllipsis(line: string, maxWidth: number): string {
-  const isTooWide = line.endsWith('…') && measureLabel(line, { mono: true, size: SMALL.size }) > maxWidth
-  return isTooWide ? `${line.slice(0, -2)}…` : line
+/** Several pods share the card, each with its node. */
+function drawPlacements(canvas: ChartCanvas, chart: SchedulingChart, box: Box): void {
+  const placements = listPlacements(chart)
+  const width = (box.w - FIELD.margin) / placements.length
+  const indent = ROW.padding + HEXAGON.w + HEXAGON.gap
+
+  for (const [index, { pod, node }] of placements.entries()) {
+    const x = box.x + index * width
+    const field = createBox(x + indent, box.y + FIELD.margin, width - indent, FIELD.height)
+    canvas.add(`pod/${pod}`, createBox(x, box.y, indent, STRIP_HEIGHT), drawHexagon(x + ROW.padding, box.y, pod))
+    canvas.add(`pod/node/${pod}`, field, drawNodeName(field, node, ''), fadeIn(getWrittenTime(chart)))
+  }
 }
 
-function createField(box: Box, field: Omit<PodField, 'id'>, style: LabelStyle, background?: string): Shape[] {
-  const { lines } = field
-  const labels = lines.map((line, index) => {
-    const indent = FIELD.padding + getIndent(field, index)
-    const maxWidth = box.w - indent - FIELD.padding
-    const baseline = box.y + (index + FIELD.baseline) * (box.h / lines.length)
-    return createLabel(box.x + indent, baseline, fitEllipsis(line, maxWidth), { ...style, maxWidth })
-  })
+export function drawPodCard(canvas: ChartCanvas, chart: SchedulingChart, { runs, field }: CardContent, box: Box): void {
+  canvas.add('api', box, [drawComponentBox('kube-apiserver', box, false).shape])
+  if (chart.laterPods) return drawPlacements(canvas, chart, box)
 
-  return background ? [fillBox(box, { r: 4, fill: background }), ...labels] : labels
+  const labels = runs.map(({ text, x, row, style }) =>
+    createLabel(box.x + x, box.y + ROW.baseline + getRowOffset(row), text, style),
+  )
+  const motion = chart.stage === 'unschedulable' && fadeIn(LEAD)
+  canvas.add('pod', box, [drawHexagon(box.x + ROW.padding, box.y, chart.pod.name), labels], motion)
+  drawField(canvas, chart, { ...field, x: box.x + field.x, y: box.y + field.y })
 }

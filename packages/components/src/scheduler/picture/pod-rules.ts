@@ -5,12 +5,12 @@ import {
   findRejectionCause,
   MISSING_CLAIM,
   NODE_UNSCHEDULABLE,
-  PLUGIN_BY_RULE,
   stripPrefix,
   UNBOUND_CLAIM,
   VOLUME_BINDING,
 } from '../script/scheduler-filters.ts'
 import { NODE_AFFINITY, RESOURCES_FIT, TAINT_TOLERATION } from '../script/scheduler-plugins.ts'
+import { listResources } from './select-resources.ts'
 import { formatAmount, formatTaint, listNameTexts } from './text.ts'
 
 export interface RuleText {
@@ -18,14 +18,13 @@ export interface RuleText {
   id: string
   /** From the fullest wording to the shortest. */
   texts: string[]
-  /** The plugin that scores it, if it is a preference. */
-  scoredBy?: string
 }
 
 /** A selector such as `app=web`, whose value names the pods. */
 const RE_APP_LABEL = /^(?:app|k8s-app|app\.kubernetes\.io\/name)=([\w.-]+)$/
 /** `disk: ssd` from a `nodeSelector`, or `zone In b`. */
 const RE_ONE_VALUE = /(?:: | In )(?=[^,]+$)/
+const RE_EXISTS = / ?Exists$/
 
 function formatTerms(t: Translate, { terms }: LabelRule): string {
   const format = (requirement: string) => stripPrefix(requirement).replace(RE_ONE_VALUE, '=')
@@ -45,7 +44,6 @@ function describePodRule(t: Translate, rule: PodRule, index: number): RuleText {
   return {
     id: `rule-${index}`,
     texts: [t(`rule.${kind}`, params), t('rule.name', { kind })],
-    scoredBy: isRequired ? undefined : PLUGIN_BY_RULE[kind],
   }
 }
 
@@ -58,15 +56,30 @@ function describeLabelRules(t: Translate, rules: readonly LabelRule[]): RuleText
     if (rule.source !== 'preferred') return { id: NODE_AFFINITY, texts: [t('rule.needs', { what: labels }), name] }
 
     const weight = hasSeveralPreferences ? rule.weight! : 0
-    return { id: 'preferred', texts: [t('rule.prefers', { labels, weight }), name], scoredBy: NODE_AFFINITY }
+    return { id: 'preferred', texts: [t('rule.prefers', { labels, weight }), name] }
   })
+}
+
+/** Such as `2 CPUs, 1 GiB`. For a pod that requests nothing, the score assumes a request. */
+export function describeRequests(t: Translate, { nodes, stage }: SchedulingChart): string[] {
+  const requested = listResources(nodes[0]!).filter(({ name, request }) => name !== 'pods' && request > 0)
+  if (requested.length === 0) return stage === 'score' ? [t('rule.assumed')] : []
+
+  const amounts = requested.map(({ name, unit, request }) => {
+    const quantity = formatAmount(t, unit, request)
+    const isUnnamed = name === 'ephemeral-storage' || (name === 'cpu' && !Number.isInteger(request))
+    return isUnnamed ? t('rule.request', { quantity, resource: unit }) : quantity
+  })
+
+  return listNameTexts(amounts)
 }
 
 /** The rules that the author wrote. Requests aren't among them. */
 export function listPodRules(t: Translate, { pod, podRules = [] }: SchedulingChart): RuleText[] {
   const { labelRules = [], volumeRules = [], tolerations = [], priority, preemptionPolicy } = pod
   const createRule = (id: string, texts: string[]): RuleText => ({ id, texts })
-  const listTolerations = () => listNameTexts([...new Set(tolerations)]).map(taints => t('rule.tolerates', { taints }))
+  const tolerated = tolerations.map(text => text.replace(RE_EXISTS, '') || t('rule.every-taint'))
+  const listTolerations = () => listNameTexts([...new Set(tolerated)]).map(taints => t('rule.tolerates', { taints }))
 
   return [
     ...podRules.flatMap((rule, index) => (rule.kind === 'refusal' ? [] : describePodRule(t, rule, index))),

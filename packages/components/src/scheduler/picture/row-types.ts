@@ -1,11 +1,13 @@
 import type { CandidateNode } from '#scenes/frames'
 
+export const MAX_ROWS = 4
+
 /** A node's value in a row. */
 export interface Cell {
   /** From the fullest wording to the shortest. */
   texts: readonly string[]
-  /** `best` is the value that the step is about, `muted` one that decides nothing, and `rejected` a reason. */
-  state?: 'passed' | 'failed' | 'best' | 'muted' | 'rejected'
+  /** `best` is the value that the step is about, and `muted` one that decides nothing. */
+  state?: 'passed' | 'failed' | 'best' | 'muted'
   /** The length of a bar behind the text, from 0 to 1. */
   share?: number
 }
@@ -15,8 +17,6 @@ export interface Row {
   id: string
   /** From the fullest wording to the shortest. */
   labels: readonly string[]
-  /** The IDs of the pod's fields that it reads. */
-  fields?: readonly string[]
   isDeciding?: boolean
   /** It only completes the sum. */
   isQuiet?: boolean

@@ -1,71 +1,31 @@
 /** The rows of the scoring stages. The last one is the result of those above it. */
-import type { ChartCanvas } from '#scenes/charts'
 import type { CandidateNode, LabelComparison, SchedulingChart, ScorePlugin } from '#scenes/frames'
 import type { Row } from './row-types.ts'
+import type { Translate } from './text.ts'
 import { PLUGIN_BY_RULE, stripPrefix } from '../script/scheduler-filters.ts'
 import {
-  BALANCED_ALLOCATION,
   findDecidingAdvantage,
   getPointRange,
   getPoints,
-  isBrief,
   isEqualOnAllNodes,
   listFeasibleNodes,
-  listLeaders,
-  listShownPlugins,
   NODE_AFFINITY,
   RESOURCES_FIT,
   showsOnlyFreeShare,
-  sumPoints,
-  TAINT_TOLERATION,
-  TOPOLOGY_SPREAD,
 } from '../script/scheduler-plugins.ts'
 import { listLabelTexts } from './filter-rows.ts'
+import { MAX_ROWS } from './row-types.ts'
 
-type Translate = ChartCanvas['t']
 type GetValue = (node: CandidateNode) => number
 
 /** A plugin's score before its weight. */
 const MAX_SCORE = 100
 const MAX_LABEL_ROWS = 2
 
-/** `count` includes the sum, and doesn't limit a brief chart. `labels` is from the scene's `preferred` step. */
-export function listScoreRows(t: Translate, chart: SchedulingChart, count: number, labels?: LabelComparison): Row[] {
+export function listScoreRows(t: Translate, chart: SchedulingChart): Row[] {
   if (chart.stage === 'preferred') return listPreferenceRows(t, chart, chart.labels!)
-  if (chart.stage === 'score' && listShownPlugins(chart).length === 0) return listFreeShareRows(t, chart)
-
-  const tie = isBrief(chart) && chart.stage !== 'score' ? createTieRow(t, chart) : undefined
-  if (showsOnlyFreeShare(chart)) return [...listFreeShareRows(t, chart), tie ?? createMeanRow(t, chart)]
-  if (!isBrief(chart)) return listTotalRows(t, chart, count)
-
-  const scores = listDecidingRows(t, chart)
-  const sum = createSumRow('sum', [t('row.sum')], chart, node => sumPoints(node, listShownPlugins(chart)))
-  const rows = tie || scores.length > 1 ? [...scores, tie ?? sum] : scores
-
-  // Nothing else on the last page shows the labels that earned the points.
-  return labels && rows.length < count ? [...listLabelRows(t, labels, count - rows.length), ...rows] : rows
-}
-
-/** The score that the caption names comes first. */
-function listDecidingRows(t: Translate, chart: SchedulingChart): Row[] {
-  const deciding = findDecidingAdvantage(chart)?.plugin
-
-  return listShownPlugins(chart)
-    .map(plugin => createPluginRow(t, chart, plugin, deciding))
-    .sort((a, b) => Number(b.isDeciding) - Number(a.isDeciding))
-}
-
-function createTieRow(t: Translate, { nodes, plugins }: SchedulingChart): Row | undefined {
-  const leaders = listLeaders(nodes, plugins)
-  if (leaders.length === 1) return undefined
-
-  return {
-    id: 'tie',
-    labels: ['long', 'short'].map(length => t('row.equal', { length })),
-    isSum: true,
-    getCell: node =>
-      leaders.includes(node) ? { texts: [t('equal')], state: 'best' } : { texts: [t('lower')], state: 'muted' },
-  }
+  if (showsOnlyFreeShare(chart)) return [...listFreeShareRows(t, chart), createMeanRow(t, chart)]
+  return listTotalRows(t, chart)
 }
 
 function createMeanRow(t: Translate, chart: SchedulingChart): Row {
@@ -94,7 +54,6 @@ function listFreeShareRows(t: Translate, chart: SchedulingChart): Row[] {
     return {
       id: `free-${resource}`,
       labels: [...(isAssumed ? [t('row.assumed-share', { resource })] : []), t('row.share', { resource })],
-      fields: [resource],
       getCell: node => ({ texts: [t('percent', { value: getValue(node) })], share: getValue(node) / 100 }),
     }
   }
@@ -102,9 +61,9 @@ function listFreeShareRows(t: Translate, chart: SchedulingChart): Row[] {
   return [createShareRow('cpu', node => node.score!.freeCpu), createShareRow('memory', node => node.score!.freeMemory)]
 }
 
-function listLabelRows(t: Translate, comparison: LabelComparison, maxCount: number): Row[] {
+function listLabelRows(t: Translate, comparison: LabelComparison): Row[] {
   const keys = comparison.nodes[0]!.labels.map(({ name }) => name)
-  const keyGroups = keys.length > maxCount || keys.length === 0 ? [keys] : keys.map(key => [key])
+  const keyGroups = keys.length > MAX_LABEL_ROWS || keys.length === 0 ? [keys] : keys.map(key => [key])
 
   return keyGroups.map((group): Row => ({
     id: `preferred/${group.join()}`,
@@ -113,13 +72,8 @@ function listLabelRows(t: Translate, comparison: LabelComparison, maxCount: numb
         ? t('row.preferred-label', { name: stripPrefix(group[0]!) })
         : t('plugin', { name: NODE_AFFINITY }),
     ],
-    fields: ['preferred'],
     getCell({ name }) {
-      // A later replica may have a candidate that the first one didn't have.
-      const compared = comparison.nodes.find(node => node.name === name)
-      if (!compared) return undefined
-
-      const { isMatch, labels } = compared
+      const { isMatch, labels } = comparison.nodes.find(node => node.name === name)!
       const own = labels.filter(label => group.includes(label.name))
       const met = own.filter(label => isMatch && label.isDeciding)
       const isMet = group.length > 0 ? met.length > 0 : isMatch
@@ -136,18 +90,18 @@ function listPreferenceRows(t: Translate, chart: SchedulingChart, comparison: La
   }
   const hasWeights = chart.nodes.some(({ score }) => score?.affinityWeight !== undefined)
   const sumRow = createSumRow('affinity', [t('row.affinity-points')], chart, node => getPoints(node, NODE_AFFINITY))
-  return [...listLabelRows(t, comparison, MAX_LABEL_ROWS), ...(hasWeights ? [weightRow] : []), sumRow]
+  return [...listLabelRows(t, comparison), ...(hasWeights ? [weightRow] : []), sumRow]
 }
 
 /** The plugins whose points differ most have rows of their own, and the others share one. */
-function listTotalRows(t: Translate, chart: SchedulingChart, count: number): Row[] {
+function listTotalRows(t: Translate, chart: SchedulingChart): Row[] {
   const { nodes, plugins } = chart
   const deciding = findDecidingAdvantage(chart)?.plugin
   const getImportance = (plugin: string) => (plugin === deciding ? Infinity : getPointRange(nodes, plugin))
 
   const names = plugins.map(({ name }) => name)
   const differing = names.filter(name => !isEqualOnAllNodes(nodes, name))
-  const ownCount = differing.length === names.length && names.length < count ? names.length : count - 2
+  const ownCount = differing.length === names.length && names.length < MAX_ROWS ? names.length : MAX_ROWS - 2
   const own = differing.toSorted((a, b) => getImportance(b) - getImportance(a)).slice(0, ownCount)
   const merged = names.filter(name => !own.includes(name))
 
@@ -174,30 +128,13 @@ function createPluginRow(
     .filter(rule => !rule.isRequired && PLUGIN_BY_RULE[rule.kind] === name)
     .map(rule => rule.kind)
   const isAntiAffinity = kinds.length > 0 && kinds.every(kind => kind === 'podAntiAffinity')
-  const isDefaultSpread = name === TOPOLOGY_SPREAD && kinds.length === 0
-  const label = isDefaultSpread && isBrief(chart) ? t('row.replicas') : t('row.score', { name })
 
   return {
     id: name,
-    labels: isAntiAffinity ? [t('row.anti-affinity')] : [label, t('plugin-heading', { name })],
-    fields: listScoredFields(chart, name, isDeciding),
+    labels: isAntiAffinity ? [t('row.anti-affinity')] : [t('row.score', { name }), t('plugin-heading', { name })],
     isDeciding,
     getCell: node => ({ texts: [String(getPoints(node, name))], share: getPoints(node, name) / (weight * MAX_SCORE) }),
   }
-}
-
-/** A preference that the author wrote is more telling than the requests, which every pod has. */
-function listScoredFields({ pod, podRules = [] }: SchedulingChart, plugin: string, isDeciding: boolean): string[] {
-  const hasPreference =
-    podRules.some(rule => !rule.isRequired) || pod.labelRules?.some(rule => rule.source === 'preferred')
-  if (plugin === RESOURCES_FIT || plugin === BALANCED_ALLOCATION)
-    return isDeciding && !hasPreference ? ['cpu', 'memory'] : []
-  if (plugin === NODE_AFFINITY) return ['preferred']
-  if (plugin === TAINT_TOLERATION) return ['tolerations']
-
-  return podRules.flatMap(({ kind, isRequired }, index) =>
-    !isRequired && PLUGIN_BY_RULE[kind] === plugin ? `rule-${index}` : [],
-  )
 }
 
 function createMergedRow(t: Translate, { nodes }: SchedulingChart, plugins: readonly string[], others: number): Row {

@@ -7,12 +7,15 @@ import {
   countReplicas,
   findDecidingAdvantage,
   getChosenNode,
+  getFreeShare,
   getPoints,
   listFeasibleNodes,
   listShownPlugins,
+  listTellingResources,
   NODE_AFFINITY,
   POD_AFFINITY,
   RESOURCES_FIT,
+  SCORED_RESOURCES,
   TAINT_TOLERATION,
   TOPOLOGY_SPREAD,
 } from '../script/scheduler-plugins.ts'
@@ -20,25 +23,6 @@ import { describeNearbyPods, listDecidingLabels } from './filter-verdicts.ts'
 import { formatLabel, listNameTexts } from './text.ts'
 
 type Words = Omit<JarVerdict, 'kind'>
-
-/** What NodeResourcesFit scores. */
-const SCORED_RESOURCES = ['cpu', 'memory']
-
-function getFreeShare({ score }: CandidateNode, resource: string): number {
-  return resource === 'cpu' ? score!.freeCpu : score!.freeMemory
-}
-
-/** The resources whose free share alone has the same leaders as the score, which is the mean of both. */
-export function listTellingResources({ nodes }: Pick<SchedulingChart, 'nodes'>): string[] {
-  const feasible = listFeasibleNodes(nodes)
-  const formatLeaders = (getValue: (node: CandidateNode) => number) => {
-    const best = Math.max(...feasible.map(getValue))
-    return feasible.map(node => getValue(node) === best).join()
-  }
-  const leaders = formatLeaders(node => getPoints(node, RESOURCES_FIT))
-
-  return SCORED_RESOURCES.filter(resource => formatLeaders(node => getFreeShare(node, resource)) === leaders)
-}
 
 /** One share if it tells the result, and otherwise both. It is named unless the jar shows it. */
 export function describeFreeShare(t: Translate, chart: SchedulingChart, node: CandidateNode, drawn?: string): Words {
@@ -52,18 +36,11 @@ export function describeFreeShare(t: Translate, chart: SchedulingChart, node: Ca
   return { texts: ['long', 'short'].map(length => t('jar.both-free', { ...shares, length })) }
 }
 
-/** The labels that meet a preference, or else those that the node has instead. */
-export function describePreferredLabels(t: Translate, { preferredLabels }: CandidateNode): string[] {
-  if (!preferredLabels) return []
-  if (preferredLabels.isMatch) return [...listDecidingLabels(t, preferredLabels), t('jar.matches')]
-  return [...listDecidingLabels(t, preferredLabels), t('jar.no-match')]
-}
-
 /** The preferred labels in which a node differs from the winner. */
 function describeOtherLabels(t: Translate, node: CandidateNode, winner: CandidateNode): string[] {
   const differing = node.preferredLabels?.labels.filter(({ value }, index) => {
-    const best = winner.preferredLabels!.labels[index]!
-    return best.isDeciding && best.value !== value
+    const best = winner.preferredLabels?.labels[index]
+    return best?.isDeciding && best.value !== value
   })
 
   return differing?.length ? listNameTexts(differing.map(label => formatLabel(t, label))) : []
@@ -115,7 +92,8 @@ function describeWeakness(t: Translate, chart: SchedulingChart, plugin: string, 
   if (rule) return describeNearbyPods(t, rule, node.ruleResults![index]!)
   if (![TOPOLOGY_SPREAD, POD_AFFINITY].includes(plugin) || countReplicas(node) <= countReplicas(winner)) return []
 
-  return listNameTexts(node.replicas!).map(what => t('jar.has', { what }))
+  const names = [...listNameTexts(node.replicas!), t('jar.replicas', { count: countReplicas(node) })]
+  return names.map(pods => t('jar.hosts', { pods }))
 }
 
 export function describeWinner(t: Translate, chart: SchedulingChart, drawn?: string): Words {

@@ -7,8 +7,6 @@ import { stripPrefix } from '../script/scheduler-filters.ts'
 
 export type Translate = ChartCanvas['t']
 
-export { clampLines, pickFittingText, wrapAnywhere } from '#scenes/charts'
-
 /** Like `pickFittingText`, but prefers a shorter text to smaller type. */
 export function pickLargeText(texts: readonly string[], maxWidth: number, style: LabelStyle = {}): string {
   return texts.find(text => text && measureLabel(text, style) <= maxWidth) ?? pickFittingText(texts, maxWidth, style)

@@ -2,13 +2,10 @@
 import { faint, getColour } from '#scenes/shapes'
 
 export const ACCENT = getColour('kube-scheduler')
-export const ACCENT_TINT = getColour('kube-scheduler', 'soft')
 /** For text on `ACCENT`. */
 export const ON_ACCENT = getColour('kube-scheduler', 'on')
 export const FAILURE_TINT = getColour('failure', 'soft')
 
-export const NODE_NAME_STYLE = { size: 20, weight: 700 }
 export const DIVIDER_STYLE = { stroke: faint, width: 1.5 }
-export const LINE_HEIGHT = 22
 /** Keeps a border inside the canvas. */
 export const CANVAS_MARGIN = 1

@@ -10,8 +10,8 @@ import {
   NODE_AFFINITY,
   RESOURCES_FIT,
 } from '../script/scheduler-plugins.ts'
-import { describeFit, describeRejection, describeRequiredLabels } from './filter-verdicts.ts'
-import { describeFreeShare, describePreferredLabels, describeRival, describeWinner } from './score-verdicts.ts'
+import { describeFit, describeRejection, describeRequiredLabels, listDecidingLabels } from './filter-verdicts.ts'
+import { describeFreeShare, describeRival, describeWinner } from './score-verdicts.ts'
 import { listNameTexts } from './text.ts'
 
 /** `drawnResource` is the one that the jars show, if any. A node that the step says nothing about has no entry. */
@@ -43,9 +43,13 @@ export function describeVerdict(
   if (chart.nodes.some(({ victims }) => victims)) return describePreemption(t, chart, node, rejection)
   if (rejection.length > 0) return { kind: 'failed', texts: rejection }
 
+  // A pod's second cycle tries only its nominated node.
+  if (!node.score && node.name !== chart.chosen && !target) return undefined
+
   if (stage === 'filter' || chart.plugins.length === 0 || !node.score) {
     const isChosen = stage !== 'filter' && node.name === chart.chosen && !target
-    const texts = isAdmission(chart) && stage !== 'filter' ? [t('jar.admitted')] : describeFit(t, chart, node)
+    const outcome = isAdmission(chart) ? 'jar.admitted' : 'jar.pinned'
+    const texts = target && stage !== 'filter' ? [t(outcome)] : describeFit(t, chart, node)
     return { kind: isChosen ? 'chosen' : 'passed', texts }
   }
 
@@ -61,20 +65,25 @@ function describeUntargeted(t: Translate, node: CandidateNode): JarVerdict | und
 }
 
 function describeScore(t: Translate, chart: SchedulingChart, node: CandidateNode, drawn?: string): JarVerdict {
-  const getKind = (plugin: string) => {
-    const points = getPoints(node, plugin)
-    return points > 0 && points === getMaxPoints(chart.nodes, plugin) ? 'leading' : 'neutral'
+  if (chart.stage === 'score') {
+    const isLeading = getPoints(node, RESOURCES_FIT) === getMaxPoints(chart.nodes, RESOURCES_FIT)
+    return { kind: isLeading ? 'leading' : 'neutral', ...describeFreeShare(t, chart, node, drawn) }
   }
 
-  if (chart.stage === 'score') return { kind: getKind(RESOURCES_FIT), ...describeFreeShare(t, chart, node, drawn) }
   if (chart.stage === 'preferred') {
-    const points = t('jar.points', { count: getPoints(node, NODE_AFFINITY) })
-    const texts = describePreferredLabels(t, node).map(labels => t('jar.labelled-points', { labels, points }))
-    return { kind: getKind(NODE_AFFINITY), texts: [...texts, points] }
+    const isMatch = getPoints(node, NODE_AFFINITY) > 0
+    const texts = [...listDecidingLabels(t, node.preferredLabels), t(isMatch ? 'jar.matches' : 'jar.no-match')]
+    return { kind: isMatch ? 'passed' : 'neutral', texts }
   }
 
   if (node.name === chart.chosen) return { kind: 'chosen', ...describeWinner(t, chart, drawn) }
-  return { kind: 'neutral', ...describeRival(t, chart, node, drawn) }
+
+  const rival = describeRival(t, chart, node, drawn)
+  if (!rival.figure || !drawn || chart.stage === 'total') return { kind: 'neutral', ...rival }
+
+  // The share counts the pod, which this jar no longer shows.
+  const texts = [chart.pod.name, t('jar.the-pod')].map(pod => t('jar.with', { share: rival.texts[0]!, pod }))
+  return { kind: 'neutral', figure: rival.figure, texts }
 }
 
 /** Who must leave the nominated node, and why the others weren't chosen. */

@@ -67,6 +67,7 @@ function restrictToTarget(
   const written = daemonSet?.template.spec.tolerations?.map(formatToleration)
   const needed = chart.nodes.flatMap(({ taint }) => taint?.toleration ?? [])
 
+  const tolerations = [...(written ?? []), ...needed]
   const labels = compareRequiredLabels(daemonSet?.template ?? pod, nodes)
 
   return {
@@ -74,7 +75,7 @@ function restrictToTarget(
     target,
     failureReason,
     labels,
-    pod: written ? { ...chart.pod, tolerations: [...written, ...needed] } : chart.pod,
+    pod: daemonSet ? { ...chart.pod, tolerations, labelRules: listLabelRules(daemonSet.template) } : chart.pod,
     nodes: chart.nodes.map((node, index) => ({
       ...node,
       requiredLabels: labels?.nodes[index],
@@ -94,13 +95,17 @@ export function describeDecision(
 ): DecisionChart {
   const labels = shortenNodeNames(nodes.map(node => node.metadata.name!))
   const { rules, results, matchedPods } = comparePods(pod, { nodes, runningPods, related })
+  const owners = nameOwners(runningPods)
   const required = compareRequiredLabels(pod, nodes)
   const preferred = comparePreferredLabels(pod, nodes)
 
   const candidates = nodes.map((node, index): CandidateNode => {
     const podsOnNode = runningPods.filter(({ nodeName }) => nodeName === node.metadata.name)
     const candidate = describeNode(decision, pod, node, labels[index]!, podsOnNode)
-    const occupants = podsOnNode.map(other => describeOccupant(decision, candidate, other, matchedPods.has(other.pod)))
+    const occupants = podsOnNode.map(other => ({
+      ...describeOccupant(decision, candidate, other, matchedPods.has(other.pod)),
+      owner: owners.get(other),
+    }))
 
     return {
       ...candidate,
@@ -131,6 +136,16 @@ export function describeDecision(
     ),
     chosen: decision.chosen,
   }
+}
+
+/** An owner's own name may be private, so it is named after its first pod. Without one, equal labels make a group. */
+function nameOwners(pods: readonly RunningPod[]): Map<RunningPod, string> {
+  const getOwner = ({ name, pod: { metadata } }: RunningPod) =>
+    metadata.ownerReferences?.[0]?.name ?? (Object.entries(metadata.labels ?? {}).join() || name)
+  const others = pods.filter(({ isReplica, origin }) => !isReplica && origin !== 'requested')
+  const firstNames = new Map(others.toReversed().map(pod => [getOwner(pod), pod.name]))
+
+  return new Map(others.map(pod => [pod, firstNames.get(getOwner(pod))!]))
 }
 
 /** Names that need shortening anyway are cut to one line of a narrow column. */
@@ -210,16 +225,18 @@ function describeNode(
 
 function describeOccupant(
   decision: SchedulingDecision,
-  { name: nodeName, resource }: CandidateNode,
+  { name: nodeName, resource, resources }: CandidateNode,
   { name, origin, pod, isReplica = false }: RunningPod,
   isMatch: boolean,
 ): NodePod {
   const { key, priority } = createPodInfo(pod)
   const candidate = decision.preemption?.candidates.find(({ node }) => node === nodeName)
+  const getAmount = (resourceName: string) => convertAmount(decision, resourceName, getRequest(pod, resourceName))
 
   return {
     name: origin === 'requested' ? undefined : name,
-    amount: convertAmount(decision, resource.name, getRequest(pod, resource.name)),
+    amount: getAmount(resource.name),
+    amounts: Object.fromEntries(resources!.map(other => [other.name, getAmount(other.name)])),
     priority,
     isMatch: isMatch || isReplica,
     isVictim: candidate?.victims.includes(key),

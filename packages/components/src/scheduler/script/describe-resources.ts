@@ -37,9 +37,10 @@ export function describeResource(decision: SchedulingDecision, nodeName: string)
   return describeAmounts(decision, nodeName, shortages.includes(main) ? main : (shortages[0] ?? main))
 }
 
-/** Everything that NodeResourcesFit compares on a node. */
+/** Everything that NodeResourcesFit compares or scores on a node. */
 export function listResources(decision: SchedulingDecision, nodeName: string): NodeResource[] {
-  return [...listRequestedResources(decision), 'pods'].map(name => describeAmounts(decision, nodeName, name))
+  const names = new Set(['cpu', 'memory', ...listRequestedResources(decision), 'pods'])
+  return [...names].map(name => describeAmounts(decision, nodeName, name))
 }
 
 function describeAmounts(decision: SchedulingDecision, nodeName: string, name: string): NodeResource {
@@ -109,7 +110,7 @@ function listRequestedResources({ request }: SchedulingDecision): string[] {
 /** Bytes are in the unit that suits the pod's request, so that the two are easy to compare. */
 function getUnit({ request }: SchedulingDecision, resource: string): Unit {
   if (resource === 'cpu') return CPU
-  if (RE_BYTES.test(resource)) return (request[resource] ?? 0) < GIB.size ? MIB : GIB
+  if (RE_BYTES.test(resource)) return (request[resource] || GIB.size) < GIB.size ? MIB : GIB
   return { name: stripPrefix(resource), size: 1, steps: 1 }
 }
 

@@ -64,6 +64,25 @@ export function isEqualOnAllNodes(nodes: readonly CandidateNode[], plugin: strin
   return new Set(listFeasibleNodes(nodes).map(node => getPoints(node, plugin))).size <= 1
 }
 
+/** What NodeResourcesFit scores. */
+export const SCORED_RESOURCES = ['cpu', 'memory']
+
+export function getFreeShare({ score }: CandidateNode, resource: string): number {
+  return resource === 'cpu' ? score!.freeCpu : score!.freeMemory
+}
+
+/** The resources whose free share alone has the same leaders as the score, which is the mean of both. */
+export function listTellingResources({ nodes }: Pick<SchedulingChart, 'nodes'>): string[] {
+  const feasible = listFeasibleNodes(nodes)
+  const formatLeaders = (getValue: (node: CandidateNode) => number) => {
+    const best = Math.max(...feasible.map(getValue))
+    return feasible.map(node => getValue(node) === best).join()
+  }
+  const leaders = formatLeaders(node => getPoints(node, RESOURCES_FIT))
+
+  return SCORED_RESOURCES.filter(resource => formatLeaders(node => getFreeShare(node, resource)) === leaders)
+}
+
 /** A plugin that gave the chosen node more points than a rival. */
 export interface Advantage {
   plugin: string

@@ -28,7 +28,7 @@ export function clampLines(lines: readonly string[], maxLines: number): string[]
   return [...lines.slice(0, maxLines - 1), `${lines[maxLines - 1]!.slice(0, -2)}…`]
 }
 
-/** Wraps the first text that fits in so many lines of small type, preferring one whose words stay whole. */
+/** Wraps the first text that fits in so many lines of small type, preferring one whose words stay whole. A label may break after `=`. */
 export function wrapFittingText(
   texts: readonly string[],
   maxWidth: number,
@@ -37,8 +37,10 @@ export function wrapFittingText(
 ): string[] {
   const wrapped = texts.map(text => wrapAnywhere(text, maxWidth, { ...style, size: LABEL_SIZES.small }))
   const fitting = wrapped.filter(lines => lines.length <= maxLines)
+  const isWhole = (lines: string[]) =>
+    texts.some(text => text.replaceAll('= ', '=') === lines.join(' ').replaceAll('= ', '='))
 
-  return fitting.find(lines => texts.includes(lines.join(' '))) ?? fitting[0] ?? clampLines(wrapped.at(-1)!, maxLines)
+  return fitting.find(isWhole) ?? fitting[0] ?? clampLines(wrapped.at(-1)!, maxLines)
 }
 
 /** The largest font size at which every line fits, up to the style's and no less than the smallest. */
@@ -52,7 +54,8 @@ export function fitFontSize(lines: readonly string[], maxWidth: number, style: L
 /** Lines of one size in the middle of a box. */
 export function centreLines(box: Box, lines: readonly string[], style: LabelStyle = {}): Shape[] {
   const { maxWidth = box.w } = style
-  const size = fitFontSize(lines, maxWidth, lines.length > 1 ? { ...style, size: LABEL_SIZES.large } : style)
+  const maxSize = lines.length > 1 ? LABEL_SIZES.large : Infinity
+  const size = Math.min(maxSize, fitFontSize(lines, maxWidth, style))
   const top = box.y + (box.h - lines.length * LINE_HEIGHT) / 2
 
   return lines.map((line, row) =>

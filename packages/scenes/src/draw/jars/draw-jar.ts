@@ -18,6 +18,7 @@ const CELL = { radius: 5, iconSize: 20, minIconSize: 12 }
 const LID = { overhang: 5, gap: 2, radius: 5, padding: 3 }
 /** Light enough for secondary text on a solid shape. */
 const DIMMED_OPACITY = 0.27
+const TINT_MARGIN = 24
 const ACCENT = getColour('kube-scheduler')
 
 function getCapacityHeight({ box }: JarPlace): number {
@@ -130,8 +131,11 @@ function drawNameAndLabels(jar: Jar, { box, column }: JarPlace, layout: JarLayou
 }
 
 function drawTint(jar: Jar, { box, column }: JarPlace, top: number): JarPart {
+  const verdictWidth = jar.verdict ? layOutVerdict(jar.verdict, column.w).width : 0
+  const isNarrow = !jar.labels?.length && verdictWidth < box.w
+  const width = isNarrow ? Math.min(column.w - 2, box.w + 2 * TINT_MARGIN) : column.w - 2
   const y = Math.max(column.y, Math.min(top, box.y - 2 * JAR.padding))
-  const tint = createBox(column.x + 1, y, column.w - 2, column.y + column.h - y - 1)
+  const tint = createBox(column.x + (column.w - width) / 2, y, width, column.y + column.h - y - 1)
   const shapes = [fillBox(tint, { r: 12, fill: getColour('kube-scheduler', 'soft'), stroke: ACCENT, width: 2 })]
 
   return { id: `${jar.id}/chosen`, role: 'chosen', box: tint, shapes }
@@ -152,7 +156,8 @@ export function drawJar(jar: Jar, layout: JarLayout): JarPart[] {
   ]
   if (!jar.verdict) return parts
 
-  const verdictBox = createBox(column.x, top, column.w, verdictHeight)
-  const shapes = drawVerdict(jar.verdict, verdictBox)
+  const shapes = drawVerdict(jar.verdict, createBox(column.x, top, column.w, verdictHeight))
+  const width = Math.max(column.w, layOutVerdict(jar.verdict, column.w).width)
+  const verdictBox = createBox(column.x + (column.w - width) / 2, top, width, verdictHeight)
   return [...parts, { id: `${jar.id}/verdict`, role: 'verdict', box: verdictBox, shapes }]
 }

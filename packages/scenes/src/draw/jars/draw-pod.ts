@@ -17,7 +17,7 @@ interface PodPaint {
 export const DASH = '7 5'
 const BLOCK = { radius: 6, padding: 4, minTextHeight: 19 }
 const CHIPS = { size: 20, width: 30, inset: 20 }
-const LETTER = { maxLength: 2, minHeight: 34, maxHeight: 52, widthRatio: 0.87 }
+const LETTER = { maxLength: 1, minHeight: 34, maxHeight: 52, widthRatio: 0.87 }
 
 function getPaint({ state, colour = DEFAULT_POD_COLOUR }: JarPod, isHexagon: boolean): PodPaint {
   const { solid, tint, on } = colour

@@ -14,7 +14,7 @@ export const TEXT_MARGIN = 4
 
 const ACCENT = getColour('kube-scheduler')
 const VERDICT_COLOURS = { passed: served, failed: red, chosen: ACCENT, leading: ACCENT, neutral: soft }
-const VERDICT = { size: 22, figureSize: 30, figureGap: 6, padding: 5, baseline: 18 }
+const VERDICT = { size: 22, figureSize: 30, figureGap: 4, figureRise: 6, wideShare: 1.5, padding: 5, baseline: 18 }
 const ICON = { radius: 11, width: 28, trophySize: 26 }
 /** A column narrower than this may need a third line. */
 const NARROW_WIDTH = 150
@@ -25,13 +25,16 @@ interface VerdictLayout {
   style: LabelStyle
   iconWidth: number
   figureWidth: number
+  /** Of each line, without the icon. */
+  widths: number[]
+  width: number
   height: number
 }
 
-export function layOutVerdict({ kind, texts, figure }: JarVerdict, columnWidth: number): VerdictLayout {
+export function layOutVerdict({ kind, texts, figure, isWide }: JarVerdict, columnWidth: number): VerdictLayout {
   const iconWidth = kind === 'leading' || kind === 'neutral' ? 0 : ICON.width
   const figureWidth = figure ? measureLabel(figure, { size: VERDICT.figureSize, weight: 700 }) + VERDICT.figureGap : 0
-  const maxWidth = columnWidth - 2 * TEXT_MARGIN - iconWidth
+  const maxWidth = columnWidth * (isWide ? VERDICT.wideShare : 1) - 2 * TEXT_MARGIN - iconWidth
   const weight = kind === 'neutral' || figure ? 600 : 700
 
   // The text goes below a figure unless it fits beside it.
@@ -41,8 +44,11 @@ export function layOutVerdict({ kind, texts, figure }: JarVerdict, columnWidth: 
   const largest = lines.length > 1 || figure ? 20 : VERDICT.size
   const size = fitFontSize(lines, maxWidth - (isBeside ? figureWidth : 0), { size: largest, weight })
 
-  const height = lines.length * LINE_HEIGHT + 2 * VERDICT.padding
-  return { lines, style: { size, weight, maxWidth, fill: VERDICT_COLOURS[kind] }, iconWidth, figureWidth, height }
+  const height = lines.length * LINE_HEIGHT + 2 * VERDICT.padding + (figure ? VERDICT.figureRise : 0)
+  const style = { size, weight, maxWidth, fill: VERDICT_COLOURS[kind] }
+  const widths = lines.map((line, row) => Math.min(maxWidth, measureLabel(line, style) + (row === 0 ? figureWidth : 0)))
+
+  return { lines, style, iconWidth, figureWidth, widths, width: iconWidth + Math.max(...widths), height }
 }
 
 function drawVerdictIcon(kind: JarVerdict['kind'], x: number, y: number): Shape[] {
@@ -56,16 +62,15 @@ function drawVerdictIcon(kind: JarVerdict['kind'], x: number, y: number): Shape[
 }
 
 export function drawVerdict(verdict: JarVerdict, box: Box): Shape[] {
-  const { lines, style, iconWidth, figureWidth } = layOutVerdict(verdict, box.w)
-  const widths = lines.map((line, row) => measureLabel(line, style) + (row === 0 ? figureWidth : 0))
-  const textWidth = Math.max(...widths)
-  const left = box.x + (box.w - iconWidth - textWidth) / 2
-  const getLeft = (row: number) => left + iconWidth + (iconWidth ? 0 : (textWidth - widths[row]!) / 2)
-  const getBaseline = (row: number) => box.y + VERDICT.padding + VERDICT.baseline + row * LINE_HEIGHT
+  const { lines, style, iconWidth, figureWidth, widths, width } = layOutVerdict(verdict, box.w)
+  const left = box.x + (box.w - width) / 2
+  const getLeft = (row: number) => left + iconWidth + (iconWidth ? 0 : (width - widths[row]!) / 2)
+  const top = box.y + box.h - VERDICT.padding - lines.length * LINE_HEIGHT
+  const getBaseline = (row: number) => top + VERDICT.baseline + row * LINE_HEIGHT
 
   const figureStyle = { size: VERDICT.figureSize, weight: 700, fill: style.fill }
   return [
-    ...drawVerdictIcon(verdict.kind, round(left + ICON.radius), round(box.y + box.h / 2 - (verdict.figure ? 2 : 0))),
+    ...drawVerdictIcon(verdict.kind, round(left + ICON.radius), round(box.y + box.h / 2)),
     ...(verdict.figure ? [createLabel(getLeft(0), getBaseline(0), verdict.figure, figureStyle)] : []),
     ...lines.flatMap((line, row) =>
       line ? createLabel(getLeft(row) + (row === 0 ? figureWidth : 0), getBaseline(row), line, style) : [],

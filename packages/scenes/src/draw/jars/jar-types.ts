@@ -78,6 +78,8 @@ export interface JarVerdict {
   texts: readonly string[]
   /** In large type before the text, such as `50%`. */
   figure?: string
+  /** It may extend above its neighbours, which must be much lower. */
+  isWide?: boolean
 }
 
 /** Where a jar is in all steps. */
@@ -107,6 +109,8 @@ export interface JarLayout {
   /** The height of every jar's name. */
   nameHeight: number
   maxLabelLines: number
+  /** The jars are too low to read, and what is on top of them may leave the area. */
+  isCrowded: boolean
 }
 
 /** A chart adds it to its canvas, and an illustration passes it to `createPart`. */

@@ -19,7 +19,7 @@ export interface JarLayoutOptions {
 
 /** `padding` is the height that a jar has besides its capacity. */
 export const JAR = { maxWidth: 260, widthShare: 0.84, padding: 5, lidHeight: 28, nameMargin: 6 }
-const HEIGHT = { max: 260, maxUnscaled: 190, min: 30, smallest: 52, step: 2 }
+const HEIGHT = { max: 260, maxUnscaled: 190, min: 30, readable: 60, smallest: 52, step: 2 }
 /** The least height of one CPU. */
 const MIN_UNIT = { plain: 10, icons: 17 }
 
@@ -31,7 +31,8 @@ interface Scale {
 
 /** What is between a jar's rim and its verdict. */
 export function measureTop(jar: Jar, height: number): number {
-  const stack = jar.capacity && stackBlocks(jar, height)
+  const hasAbove = jar.capacity && jar.pods.some(({ state }) => state === 'refused' || state === 'left')
+  const stack = hasAbove ? stackBlocks(jar, height) : undefined
   return (stack?.overflow ?? 0) + (stack?.left ? NAMED_HEIGHT : 0) + (jar.lids?.length ?? 0) * JAR.lidHeight
 }
 
@@ -121,5 +122,6 @@ export function layOutJars(steps: readonly (readonly Jar[])[], area: Box, option
   )
 
   const places = new Map(ids.map((id, index) => [id, createPlace(id, index)]))
-  return { places, cells, hexagons, nameHeight, maxLabelLines }
+  const isCrowded = Math.max(...scale.heights.values()) < HEIGHT.readable
+  return { places, cells, hexagons, nameHeight, maxLabelLines, isCrowded }
 }

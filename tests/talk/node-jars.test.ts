@@ -1,6 +1,11 @@
 import type { IllustrationFrame } from '#kubernetes/drawing'
 import { expect, it } from 'vitest'
-import { measureText } from '#kubernetes/drawing'
+import { measureText, renderShape } from '#kubernetes/drawing'
+import { readMessages } from '../../packages/client/src/locales/read.ts'
+import { createTranslator } from '../../packages/client/src/locales/translate.ts'
+import { drawScene } from '../../packages/components/src/draw-scene.ts'
+import { loadScene } from '../../packages/kubernetes/src/scene-files/presenter-cues.ts'
+import { playScene } from '../../packages/scenes/src/frames/play.ts'
 import definition from '../../talk/components/illustrations/node-jars.ts'
 
 type Props = Parameters<typeof definition.draw>[2]
@@ -8,6 +13,10 @@ type Props = Parameters<typeof definition.draw>[2]
 const STORIES: Props[] = [{ view: 'verdicts' }, { tells: 'choice' }, { tells: 'no-room' }, { tells: 'night' }]
 const ANCHOR_OFFSETS = { start: 0, middle: 0.5, end: 1 }
 const MONO_ADVANCE = 0.6
+
+/** On a slide, a scene starts this many px below an illustration. */
+const SCENE_OFFSET = 8
+const RE_WALLS = /"M([\d.]+) ([\d.]+)v([\d.]+)h([\d.]+)v-/g
 
 function listLabels({ parts }: IllustrationFrame) {
   return parts.flatMap(({ shapes, at = [0, 0], scale = 1, typed }) =>
@@ -66,4 +75,20 @@ it('gives no verdict away before the vote, and makes every node a choice', () =>
 
   expect(readText(question!)).not.toMatch(/fits|full|kept out/)
   expect(choices).toEqual(['node-1', 'node-2', 'node-3', 'node-4', 'gpu-1'])
+})
+
+function listWalls(svg: string, offset = 0): number[][] {
+  return [...svg.matchAll(RE_WALLS)].map(([, x, y, h, w]) => [Number(x), Number(y) + offset, Number(w), Number(h)])
+}
+
+it.each(['en', 'fr'])('has its jars where the scheduler’s scene has them (%s)', { tags: 'slow' }, async language => {
+  const frames = playScene(await loadScene('scheduler-decision'))
+  const [opening] = drawScene(frames, createTranslator(language, readMessages(language)))
+  const sceneWalls = listWalls(opening!.parts.map(({ marks }) => marks).join(''), SCENE_OFFSET)
+
+  const [, answer] = definition.draw(language, false, { view: 'verdicts' })
+  const shapes = answer!.parts.flatMap(part => part.shapes.flat())
+
+  expect(sceneWalls).toHaveLength(5)
+  expect(listWalls(shapes.map(renderShape).join(''))).toEqual(sceneWalls)
 })

@@ -6,7 +6,7 @@ import { createPart, drawJar, layOutJars } from '#kubernetes/drawing'
 type Motion = Pick<IllustrationPart, 'comes' | 'turn'>
 
 /** The jars have the size and place that they have in `<SchedulerDecision>`, which follows them in the talk. */
-const AREA: Box = { x: 0, y: 52, w: 868, h: 326 }
+const AREA: Box = { x: 0, y: 66, w: 868, h: 308 }
 const PORTRAIT_AREA: Box = { x: 0, y: 76, w: 606, h: 340 }
 const PORTRAIT_WIDTH_SHARE = 0.92
 

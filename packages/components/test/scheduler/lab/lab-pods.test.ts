@@ -46,6 +46,12 @@ it('waits for a rollout whose pods are slow to become available', async () => {
   expect(captions.at(-1)).toContain('Both web pods now run v2.')
 })
 
+it('keeps its verdict for a pod that fails outside a rollout', async () => {
+  const { captions } = await playLab({ nodes, commands: ['kubectl run a --image=nginx:doesnotexist'] })
+
+  expect(captions.at(-1)).toBe('a goes to node-1: the scheduler picks at random among 2 equal nodes.')
+})
+
 it('colours pods by their owner, and numbers no version after a scale-up', async () => {
   const pods = [createWorkload('Deployment', 'web', 1, 0), createPod('db', 0)]
   const { charts } = await playLab({ nodes, pods, commands: ['kubectl scale deployment web --replicas=2'] })

@@ -122,7 +122,9 @@ describe.each(Object.keys(LABS) as (keyof typeof LABS)[])('the lab "%s"', name =
 it('records each pod’s node after each command, and takes the names that it shows', async () => {
   const { changes } = await recordLab(readLabInput(LABS.antiAffinity))
 
-  expect(changes.map(({ placements }) => placements)).toEqual([
+  expect(
+    changes.map(({ after }) => Object.fromEntries(after.pods.map(pod => [pod.name, pod.nodeName ?? null]))),
+  ).toEqual([
     { 'web-1': 'node-1', 'web-2': 'node-2', 'web-3': null },
     { 'web-2': 'node-2', 'web-3': 'node-1', 'web-4': null },
   ])

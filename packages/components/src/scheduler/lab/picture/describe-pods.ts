@@ -13,7 +13,7 @@ export type DescribePods = (pods: readonly LabPod[], chart: LabChart, isGrouped:
 
 const STATES = { pending: 'trial', bound: 'bound', terminating: 'leaving', gone: 'left' } as const
 /** In characters. Hexagons are as wide as their shortest names need, but a block is as wide as its jar. */
-const NAME_LENGTHS = { hexagon: [16], block: [16, 12, 8] }
+const NAME_LENGTHS = { hexagon: [16], block: [16, 12, 9, 7] }
 const RE_ORDINAL = /(?:-\d+|…\w+)$/
 
 export function isSubject({ name, departure }: LabPod, { decision }: LabChart): boolean {

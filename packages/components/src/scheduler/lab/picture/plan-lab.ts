@@ -26,7 +26,7 @@ export interface LabPlan {
 const GAP = 8
 const TRAY_WIDTH = 184
 const MAX_COLUMN_WIDTH = 340
-const PORTRAIT = { maxTrayHeight: 250, rowHeight: 260, maxColumns: 2 }
+const PORTRAIT = { maxTrayHeight: 250, rowHeight: 250, maxColumns: 3 }
 /** A jar with more pods groups them, whatever its size. */
 const MAX_SINGLE_PODS = 12
 

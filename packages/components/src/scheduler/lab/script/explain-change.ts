@@ -2,11 +2,10 @@
 import type { Phrase, SchedulingChart, Text } from '#scenes/frames'
 import type { NodeChange } from './compare-nodes.ts'
 import type { Departure, PodChanges } from './list-pod-changes.ts'
-import type { GetVersion } from './number-versions.ts'
 import type { ObservedPod } from './observe-scheduler.ts'
 import type { PlannedChange } from './plan-steps.ts'
 import { compareNodes } from './compare-nodes.ts'
-import { explainObstacles, explainRollout, explainStaying, explainVersions, explainWaiting } from './explain-outcome.ts'
+import { explainObstacles, explainStaying, explainVersions, explainWaiting } from './explain-outcome.ts'
 import { findOnlyLabelRule } from './find-only-label-rule.ts'
 import { findPod } from './list-pod-changes.ts'
 import { findController, isGated } from './name-pods.ts'
@@ -41,6 +40,13 @@ function explainPodLabels({ command, before, after }: PlannedChange): Phrase[] {
     pod => findPod(after.pods, pod) && getLabels(findPod(after.pods, pod)) !== getLabels(pod),
   )
   return command && relabelled.length > 0 ? [createPhrase('change.pod-labels', describePods(relabelled))] : []
+}
+
+function explainRollout({ rollout }: PlannedChange): Phrase[] {
+  if (!rollout) return []
+
+  const { workload, version, direction } = rollout
+  return [createPhrase('change.rollout', { workload, version, direction })]
 }
 
 /** The field that the author most likely wants to teach. A DaemonSet's pods get rules that the author didn't write. */
@@ -82,7 +88,7 @@ function explainNoChange({ command, after }: PlannedChange): Phrase {
   return createPhrase('change.start', { count, nodes: after.nodes.length })
 }
 
-export function explainChange(change: PlannedChange, pods: PodChanges, getVersion: GetVersion): Text {
+export function explainChange(change: PlannedChange, pods: PodChanges): Text {
   const isOutcome = change.decisions.length === 0
   const nodeChanges = compareNodes(change.before.nodes, change.after.nodes)
   const departures = pods.departures.filter(({ isImmediate, cause }) => isImmediate || isOutcome || cause === 'expired')
@@ -90,7 +96,7 @@ export function explainChange(change: PlannedChange, pods: PodChanges, getVersio
   const effects = [
     ...explainPodLabels(change),
     ...(pods.ungated.length > 0 ? [createPhrase('change.ungated', describePods(pods.ungated))] : []),
-    ...explainRollout(change, getVersion),
+    ...explainRollout(change),
     ...explainDepartures(departures),
     ...(change.refused?.length ? explainObstacles(change) : []),
     ...explainStaying(pods),
@@ -99,7 +105,7 @@ export function explainChange(change: PlannedChange, pods: PodChanges, getVersio
   const sentences = nodeChanges.length > 0 ? [explainNodes(nodeChanges, effects.length === 0), ...effects] : effects
   if (sentences.length === 0) sentences.push(explainNoChange(change))
   if (isOutcome && !change.refused?.length) sentences.push(...explainObstacles(change))
-  if (isOutcome) sentences.push(...explainVersions(change, getVersion), ...explainWaiting(change, pods.created))
+  if (isOutcome) sentences.push(...explainVersions(change), ...explainWaiting(change, pods.created))
 
   return joinSentences(sentences.slice(0, MAX_SENTENCES))
 }

@@ -1,13 +1,12 @@
 /** Says how a command has ended, including what it didn't change. */
 import type { Phrase, Text } from '#scenes/frames'
 import type { PodChanges } from './list-pod-changes.ts'
-import type { GetVersion } from './number-versions.ts'
 import type { ObservedPod } from './observe-scheduler.ts'
 import type { LabDecision, PlannedChange } from './plan-steps.ts'
 import { findRejectionCause, getUncutName } from '../../script/scheduler-filters.ts'
 import { compareNodes } from './compare-nodes.ts'
 import { recallMainDecision } from './explain-lab-decision.ts'
-import { findPod, getWorkloadId } from './list-pod-changes.ts'
+import { findPod } from './list-pod-changes.ts'
 import { createPhrase, describePods, joinSentences } from './phrases.ts'
 
 /** These keep new pods off a node, but evict none. */
@@ -49,41 +48,13 @@ function explainSurvivors(changes: readonly PlannedChange[]): Phrase[] {
   return survivors.length > 0 ? [createPhrase('outcome.running', describePods(survivors))] : []
 }
 
-/** Compares the pods of the first workload whose versions differ after the change. */
-function findRollout({ before, after }: PlannedChange, getVersion: GetVersion) {
-  const listVersions = (pods: readonly ObservedPod[]) =>
-    [...new Set(pods.map(pod => getVersion(pod).version ?? 1))].sort()
-
-  return [...new Set(after.pods.flatMap(pod => getWorkloadId(pod) ?? []))]
-    .map(id => {
-      const pods = after.pods.filter(pod => getWorkloadId(pod) === id)
-      const earlier = listVersions(before.pods.filter(pod => getWorkloadId(pod) === id))
-      return { workload: id.split('/').at(-1)!, pods, earlier, versions: listVersions(pods) }
-    })
-    .find(({ earlier, versions }) => earlier.length > 0 && earlier.join() !== versions.join())
-}
-
-export function explainRollout(change: PlannedChange, getVersion: GetVersion): Phrase[] {
-  const { workload = '', earlier = [], versions = [] } = findRollout(change, getVersion) ?? {}
-  const isUndo = change.command?.verb === 'rollout' && versions.length === 1
-  const version = versions.find(other => isUndo || !earlier.includes(other))
-  if (!version) return []
-
-  return [
-    createPhrase('change.rollout', { workload, version, direction: version > Math.max(...earlier) ? 'out' : 'back' }),
-  ]
-}
-
 /** Says whether a rollout has replaced all pods, or which ones still have an earlier version. */
-export function explainVersions(change: PlannedChange, getVersion: GetVersion): Phrase[] {
-  const { workload = '', pods = [], earlier = [], versions = [] } = findRollout(change, getVersion) ?? {}
-  const isComplete = versions.length === 1
-  const version = versions.find(other => isComplete || earlier.includes(other))
-  const running = pods.filter(pod => pod.pod.status?.phase === 'Running' && getVersion(pod).version === version)
-  if (!version || running.length === 0) return []
+export function explainVersions({ rollout }: PlannedChange): Phrase[] {
+  if (!rollout || rollout.running.length === 0) return []
 
-  const key = running.length === pods.length ? 'outcome.rolled-out' : 'outcome.version'
-  return [createPhrase(key, { ...describePods(running), workload, version, state: isComplete ? 'new' : 'old' })]
+  const { workload, running, runningVersion: version, isComplete } = rollout
+  const params = { ...describePods(running), workload, version, state: version === rollout.version ? 'new' : 'old' }
+  return [createPhrase(isComplete ? 'outcome.rolled-out' : 'outcome.version', params)]
 }
 
 /** The decision without its reasons, which are above the jars. */
@@ -99,12 +70,7 @@ function summarizeDecision({ attempt, alike, chart }: LabDecision): Phrase {
  * The PDF prints only a command's last step, so its caption adds what the earlier ones would have said.
  * `sentence` explains the last decision of the last of `changes`.
  */
-export function explainOutcome(
-  changes: readonly PlannedChange[],
-  pods: PodChanges,
-  sentence: Phrase,
-  getVersion: GetVersion,
-): Text {
+export function explainOutcome(changes: readonly PlannedChange[], pods: PodChanges, sentence: Phrase): Text {
   const change = changes.at(-1)!
   const last = change.decisions.findLast(({ hasStep }) => hasStep)!
   // Beside another sentence, there is no room to say which pod it replaces.
@@ -114,7 +80,7 @@ export function explainOutcome(
 
   const causes = new Set(last.chart.nodes.flatMap(node => findRejectionCause(last.chart, node)?.id ?? []))
   const isLong = causes.size > MAX_CAUSES
-  const results = [...explainObstacles(change), ...explainVersions(change, getVersion)]
+  const results = [...explainObstacles(change), ...explainVersions(change)]
   const isSummary = isLong || last.chart.chosen !== undefined || change.obstacles.length > 0
   if (results.length > 0) return joinSentences([isSummary ? summarizeDecision(last) : short, ...results])
 

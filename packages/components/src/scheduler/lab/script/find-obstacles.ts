@@ -1,5 +1,6 @@
-/** Finds what keeps a drain or a pod from going on, in the status of a budget or a container. */
+/** Finds what keeps a drain or a rollout from going on, in the status of a budget or a container. */
 import type { Phrase } from '#scenes/frames'
+import type { GetVersion } from './number-versions.ts'
 import type { ObservedPod } from './observe-scheduler.ts'
 import type { LabState } from './record-lab.ts'
 import { compileLabelSelector, matchesSelector } from '#cluster/scheduler'
@@ -42,8 +43,9 @@ function findStartFailure({ pod }: ObservedPod): string | undefined {
   return reasons.find(reason => RE_START_FAILURE.test(reason))
 }
 
-export function listObstacles(state: LabState, held: readonly ObservedPod[]): Obstacle[] {
-  const stuck = state.pods.filter(findStartFailure)
+export function listObstacles(state: LabState, held: readonly ObservedPod[], getVersion: GetVersion): Obstacle[] {
+  // Outside a rollout, a failing container is beside the point: labs often have placeholder images.
+  const stuck = state.pods.filter(pod => (getVersion(pod).version ?? 1) > 1 && findStartFailure(pod))
 
   return state.nodes.flatMap(({ metadata }): Obstacle[] => {
     const node = metadata.name!

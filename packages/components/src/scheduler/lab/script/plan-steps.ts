@@ -2,6 +2,7 @@
 import type { Warn } from '#scenes/input'
 import type { DecisionChart } from '../../script/describe-decision.ts'
 import type { Obstacle } from './find-obstacles.ts'
+import type { GetVersion, Rollout } from './number-versions.ts'
 import type { LabAttempt, ObservedPod } from './observe-scheduler.ts'
 import type { RecordedChange, RecordedLab } from './record-lab.ts'
 import { MAX_LAB_STEPS } from '#scenes/slide'
@@ -11,6 +12,7 @@ import { findRejectionCause } from '../../script/scheduler-filters.ts'
 import { findNode } from './compare-nodes.ts'
 import { listHeldPods, listObstacles } from './find-obstacles.ts'
 import { findController } from './name-pods.ts'
+import { findRollout, numberVersions } from './number-versions.ts'
 
 export interface LabDecision {
   attempt: LabAttempt
@@ -26,11 +28,13 @@ export interface PlannedChange extends RecordedChange {
   decisions: LabDecision[]
   /** Those that remain after it. */
   obstacles: Obstacle[]
+  rollout?: Rollout
 }
 
 export interface LabPlan {
   setup: PlannedChange
   changes: PlannedChange[]
+  getVersion: GetVersion
 }
 
 /** `drawnNodes` is undefined until they are chosen. */
@@ -98,13 +102,15 @@ function limitSteps(changes: readonly PlannedChange[], warn: Warn): void {
 
 export function planSteps(lab: RecordedLab, warn: Warn): LabPlan {
   const latest = new Map<string, LabDecision>()
+  const getVersion = numberVersions(lab)
   let held: ObservedPod[] = []
 
   const [setup, ...changes] = [lab.setup, ...lab.changes].map(change => {
     held = listHeldPods(change.after, [...held.map(({ pod }) => pod.metadata.name!), ...(change.refused ?? [])])
-    return { ...change, decisions: listDecisions(change, latest), obstacles: listObstacles(change.after, held) }
+    const obstacles = listObstacles(change.after, held, getVersion)
+    return { ...change, decisions: listDecisions(change, latest), obstacles, rollout: findRollout(change, getVersion) }
   })
 
   limitSteps(changes, warn)
-  return { setup: setup!, changes }
+  return { setup: setup!, changes, getVersion }
 }

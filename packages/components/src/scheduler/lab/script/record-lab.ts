@@ -40,8 +40,6 @@ export interface RecordedChange extends Observation {
   refused?: string[]
   before: LabState
   after: LabState
-  /** Each pod's node afterwards, by its shown name. Null if it is Pending. */
-  placements: Record<string, string | null>
 }
 
 export interface RecordedLab {
@@ -201,9 +199,7 @@ function finishChange(
   settle(recorder, path, quietSeconds)
   warnAboutRefusedPods(recorder, path)
 
-  const after = readState(recorder, before.nodes)
-  const placements = Object.fromEntries(after.pods.map(({ name, nodeName }) => [name, nodeName ?? null]))
-  return { ...recorder.observer.take(), before, after, placements }
+  return { ...recorder.observer.take(), before, after: readState(recorder, before.nodes) }
 }
 
 function warnAboutLostPods({ existing }: LabInput, { pods, finished }: LabState, warn: InputWarn): void {

@@ -1,11 +1,9 @@
 /** Turns a recorded lab into frames: one for each change, and one for each decision that follows it. */
-import type { SchedulingChart, SchedulingLabChart } from '#scenes/frames'
+import type { SchedulingChart, SchedulingLabChart, Text } from '#scenes/frames'
 import type { Show, Warn } from '#scenes/input'
-import type { NodeView } from './describe-nodes.ts'
 import type { Obstacle } from './find-obstacles.ts'
 import type { PodChanges } from './list-pod-changes.ts'
 import type { ObservedPod } from './observe-scheduler.ts'
-import type { Caption } from './phrases.ts'
 import type { LabDecision, PlannedChange } from './plan-steps.ts'
 import type { PodList } from './pod-list.ts'
 import type { RecordedLab } from './record-lab.ts'
@@ -16,7 +14,6 @@ import { explainChange } from './explain-change.ts'
 import { explainLabDecision, findPinnedNode } from './explain-lab-decision.ts'
 import { explainOutcome } from './explain-outcome.ts'
 import { findPod, listPodChanges } from './list-pod-changes.ts'
-import { numberVersions } from './number-versions.ts'
 import { createPhrase } from './phrases.ts'
 import { describeAttempt, planSteps } from './plan-steps.ts'
 import {
@@ -28,17 +25,12 @@ import {
   updatePod,
 } from './pod-list.ts'
 
-interface Step extends Caption {
-  chart: SchedulingLabChart
-}
-
 interface StepBuilder {
-  view: NodeView
   list: PodList
   ignored: string[]
   /** Up to the one that is being shown. */
   changes: PlannedChange[]
-  steps: Step[]
+  show: Show
 }
 
 /** These read only the node, and not its pods. */
@@ -53,30 +45,25 @@ function selectObstacles({ changes }: StepBuilder, change: PlannedChange, isOutc
   return source?.obstacles.filter(({ kind }) => kind === 'budget') ?? []
 }
 
-function addStep(
-  builder: StepBuilder,
-  caption: Caption,
-  details: Pick<SchedulingLabChart, 'isOutcome' | 'decision'>,
-): void {
-  const { view, list, ignored, steps, changes } = builder
+function addStep(builder: StepBuilder, text: Text, isOutcome: boolean, decision?: SchedulingChart): void {
+  const { list, ignored, changes, show } = builder
   const change = changes.at(-1)!
-  const nodes = describeNodes(changes, selectObstacles(builder, change, details.isOutcome), view)
+  const nodes = describeNodes(changes, selectObstacles(builder, change, isOutcome), list.view)
 
-  steps.push({
-    ...caption,
-    chart: {
-      type: 'scheduling-lab',
-      command: change.command?.line,
-      nodes,
-      hiddenNodeCount: change.after.nodes.length - nodes.length,
-      pods: [...list.pods.values()],
-      rejections: [...list.rejections],
-      resource: view.resource,
-      unit: view.unit,
-      ignored,
-      ...details,
-    },
-  })
+  const chart: SchedulingLabChart = {
+    type: 'scheduling-lab',
+    command: change.command?.line,
+    nodes,
+    hiddenNodeCount: change.after.nodes.length - nodes.length,
+    pods: [...list.pods.values()],
+    rejections: list.rejections,
+    resource: list.view.resource,
+    unit: list.view.unit,
+    ignored,
+    isOutcome,
+    decision,
+  }
+  show(decision ? 'decision' : 'change', { text }, { chart })
 }
 
 function addChangeStep(builder: StepBuilder, change: PlannedChange, pods: PodChanges): void {
@@ -92,8 +79,7 @@ function addChangeStep(builder: StepBuilder, change: PlannedChange, pods: PodCha
     showDeparture(list, departure)
   if (isOutcome) finishChange(list, change, pods)
 
-  const text = explainChange(change, pods, list.getVersion)
-  addStep(builder, { caption: 'change', params: { text } }, { isOutcome })
+  addStep(builder, explainChange(change, pods), isOutcome)
 }
 
 /** Brings the list up to the end of a change. */
@@ -112,21 +98,18 @@ function toChart(decision: LabDecision): SchedulingChart {
   return { ...decision.chart, nodes, stage: 'next' }
 }
 
-/** Ends the termination of the pods that have no part in the verdict on their node. */
-function removeIrrelevantPods(list: PodList, { attempt, chart }: LabDecision): void {
-  const matters = ({ nodeName }: ObservedPod) => {
-    const { rejection } = chart.nodes.find(({ name }) => name === nodeName) ?? {}
-    return rejection ? !NODE_FILTERS.includes(rejection.plugin) : list.view.resource !== undefined
-  }
-  removeMissingPods(list, attempt.pods.filter(matters))
+/** Lists the pods that have a part in the verdict on their node. Any other that is terminating can be shown as gone. */
+function listRelevantPods({ attempt, chart }: LabDecision): ObservedPod[] {
+  const closed = chart.nodes.filter(({ rejection }) => rejection && NODE_FILTERS.includes(rejection.plugin))
+  return attempt.pods.filter(({ nodeName }) => !closed.some(({ name }) => name === nodeName))
 }
 
 function addDecisionSteps(builder: StepBuilder, change: PlannedChange, pods: PodChanges): void {
-  const { list, view } = builder
+  const { list } = builder
   const outcome = change.decisions.findLast(({ hasStep }) => hasStep)
 
   for (const planned of change.decisions) {
-    const decision = { ...planned, chart: describeAttempt(planned.attempt, change, view.drawn) }
+    const decision = { ...planned, chart: describeAttempt(planned.attempt, change, list.view.drawn) }
     showDecision(list, decision, pods.departures)
     if (!planned.hasStep) continue
 
@@ -135,12 +118,12 @@ function addDecisionSteps(builder: StepBuilder, change: PlannedChange, pods: Pod
     // The pods that leave after the last decision have no step of their own.
     const late = isOutcome ? pods.departures.filter(departure => !findPod(subjects, departure)) : []
     for (const departure of late) showDeparture(list, departure)
-    if (isOutcome) removeIrrelevantPods(list, decision)
+    if (isOutcome) removeMissingPods(list, listRelevantPods(decision))
 
     const { caption, params } = explainLabDecision(decision, pods.replaced.get(planned.attempt.subject.uid))
     const sentence = createPhrase(`decision.${caption}`, params)
-    const text = isOutcome ? explainOutcome(builder.changes, pods, sentence, list.getVersion) : sentence
-    addStep(builder, { caption: 'decision', params: { text } }, { isOutcome, decision: toChart(decision) })
+    const text = isOutcome ? explainOutcome(builder.changes, pods, sentence) : sentence
+    addStep(builder, text, isOutcome, toChart(decision))
   }
 }
 
@@ -156,10 +139,9 @@ export function showLab(lab: RecordedLab, show: Show, warn: Warn): void {
   for (const [path, message] of lab.warnings) warn(path, message)
 
   const plan = planSteps(lab, warn)
-  const view = createNodeView(plan)
-  const list: PodList = { view, getVersion: numberVersions(lab), pods: new Map(), rejections: [] }
+  const list: PodList = { view: createNodeView(plan), getVersion: plan.getVersion, pods: new Map(), rejections: [] }
   const ignored = [...new Set(lab.warnings.flatMap(([, , name]) => name ?? []))]
-  const builder: StepBuilder = { view, list, ignored, changes: [], steps: [] }
+  const builder: StepBuilder = { list, ignored, changes: [], show }
   listExistingPods(list, plan.setup)
 
   for (const change of plan.changes) {
@@ -171,6 +153,4 @@ export function showLab(lab: RecordedLab, show: Show, warn: Warn): void {
     finishChange(list, change, pods)
     forgetDeletedPods(list)
   }
-
-  for (const { caption, params, chart } of builder.steps) show(caption, params, { chart })
 }

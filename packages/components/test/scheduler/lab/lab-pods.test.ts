@@ -97,6 +97,7 @@ it('keeps a gated pod SchedulingGated, and schedules it once its gate is removed
   ])
   expect(captions[1]).toContain('report is SchedulingGated')
   expect(captions[2]).toBe('report loses its last scheduling gate.')
+  expect(captions[3]).toContain('report loses its last scheduling gate. report goes to node-1')
   expect(charts[3]!.pods).toMatchObject([{ name: 'report', state: 'bound' }])
 })
 

@@ -5,7 +5,7 @@ import type { Departure, PodChanges } from './list-pod-changes.ts'
 import type { ObservedPod } from './observe-scheduler.ts'
 import type { PlannedChange } from './plan-steps.ts'
 import { compareNodes } from './compare-nodes.ts'
-import { explainObstacles, explainStaying, explainVersions, explainWaiting } from './explain-outcome.ts'
+import { explainGates, explainObstacles, explainStaying, explainVersions, explainWaiting } from './explain-outcome.ts'
 import { findOnlyLabelRule } from './find-only-label-rule.ts'
 import { findPod } from './list-pod-changes.ts'
 import { findController, isGated } from './name-pods.ts'
@@ -95,7 +95,7 @@ export function explainChange(change: PlannedChange, pods: PodChanges): Text {
 
   const effects = [
     ...explainPodLabels(change),
-    ...(pods.ungated.length > 0 ? [createPhrase('change.ungated', describePods(pods.ungated))] : []),
+    ...explainGates(pods),
     ...explainRollout(change),
     ...explainDepartures(departures),
     ...(change.refused?.length ? explainObstacles(change) : []),

@@ -26,6 +26,10 @@ export function explainStaying({ staying }: PodChanges): Phrase[] {
   )
 }
 
+export function explainGates({ ungated }: PodChanges): Phrase[] {
+  return ungated.length > 0 ? [createPhrase('change.ungated', describePods(ungated))] : []
+}
+
 /** Explains one obstacle, on the command's own node if that has one. */
 export function explainObstacles({ obstacles, command }: PlannedChange): Phrase[] {
   const obstacle = obstacles.find(({ node }) => command?.line.includes(node)) ?? obstacles[0]
@@ -75,7 +79,7 @@ export function explainOutcome(changes: readonly PlannedChange[], pods: PodChang
   const last = change.decisions.findLast(({ hasStep }) => hasStep)!
   // Beside another sentence, there is no room to say which pod it replaces.
   const short = { ...sentence, params: { ...sentence.params, subject: sentence.params!.pod! } }
-  const main = recallMainDecision(change.decisions, last)
+  const main = recallMainDecision(change.decisions, last) ?? explainGates(pods)[0]
   if (main) return joinSentences([main, short])
 
   const causes = new Set(last.chart.nodes.flatMap(node => findRejectionCause(last.chart, node)?.id ?? []))

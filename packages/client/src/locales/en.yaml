@@ -651,8 +651,12 @@ scenes:
       placed: '{pods} goes to {node}.'
       pending: '{pods} {count, plural, one {stays} other {stay}} Pending.'
       no-label: no node has {label}
-    # In the Pending tray. Shorter wordings follow the fullest, each after " | ".
+    # In the Pending tray, or above the winner. Shorter wordings follow the fullest, each after " | ".
     note:
+      preempted: preempted {pods} | after preemption
+      daemon: pinned by its DaemonSet | DaemonSet pod
+      only: the only node that fits | the only fit
+      reopened: '{cause} | the only fit'
       gated: 'SchedulingGated: waits until its gates are removed | SchedulingGated'
       other-scheduler: waits for another scheduler | schedulerName
       preempts: priority {priority} > {lower} | priority {priority} | higher priority
@@ -660,13 +664,14 @@ scenes:
     node:
       budget: '{up, number} of {total, number} up: the budget holds {pods} | {up, number} of {total, number} up: budget | {up, number} of {total, number} up'
       stuck: '{pods}: {reason} | {reason}'
-      joined: new
+      joined: has joined
       uncordoned: uncordoned
       untainted: taint removed
     chart:
       pending: Pending
       none: none
       more-pods: +{count, number} more
+      taint: 'taint: {taint}'
       final-minus: the final minus removes it
       removed: '{name} removed'
       alt:

@@ -647,19 +647,24 @@ scenes:
       pending: '{pods} {count, plural, one {reste} other {restent}} Pending.'
       no-label: aucun nœud n’a {label}
     note:
+      preempted: a préempté {pods} | après préemption
+      daemon: épinglé par son DaemonSet | pod de DaemonSet
+      only: le seul nœud possible
+      reopened: '{cause} | le seul possible'
       gated: 'SchedulingGated : attend le retrait de ses gates | SchedulingGated'
       other-scheduler: attend un autre scheduler | schedulerName
       preempts: priorité {priority} > {lower} | priorité {priority} | prioritaire
     node:
       budget: '{up, plural, one {# prêt} other {# prêts}} sur {total, number} : le budget retient {pods} | {up, plural, one {# prêt} other {# prêts}} sur {total, number} : budget | {up, plural, one {# prêt} other {# prêts}} sur {total, number}'
       stuck: '{pods} : {reason} | {reason}'
-      joined: nouveau
+      joined: nouveau nœud
       uncordoned: rouvert
       untainted: taint retiré
     chart:
       pending: Pending
       none: aucun
       more-pods: '+{count, plural, one {# autre} other {# autres}}'
+      taint: 'taint : {taint}'
       final-minus: le tiret final le retire
       removed: '{name} retiré'
       alt:

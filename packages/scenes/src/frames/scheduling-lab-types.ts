@@ -58,6 +58,10 @@ export interface SchedulingLabChart {
   unit: string
   /** Missing in the step that shows a command's change. */
   decision?: SchedulingChart
+  /** Why its node wins, if neither a score nor one of the pod's rules says so. Wordings are as in a note. */
+  winnerNote?: Text
+  /** In a command's only step: the last decision about a pod that still waits, with the verdicts that still hold. */
+  lastFailure?: SchedulingChart
   /** The last step of its command. */
   isOutcome: boolean
   /** The fields and kinds of the input that aren't simulated, but could change the result. */

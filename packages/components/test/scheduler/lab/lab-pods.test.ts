@@ -132,6 +132,26 @@ it('gives no verdict for a node that the scheduler didn’t check', async () => 
   expect(readParts(drawings.at(-1)!, 'node-2/verdict')).toBe('')
 })
 
+it('keeps the verdicts on a pod that still waits, unless a command has made them stale', async () => {
+  const { drawings } = await playLab({
+    nodes: createNodes({ cpu: 2 }, { cpu: 2 }),
+    pod: createPod('db', 3),
+    files: { 'a.yaml': createPod('a', 2, { nodeName: 'node-1' }) },
+    commands: ['kubectl label node node-1 a=b', 'kubectl apply -f a.yaml'],
+  })
+  const verdicts = drawings.map(drawing => ['node-1', 'node-2'].map(node => readParts(drawing, `${node}/verdict`)))
+
+  expect(verdicts[1]![0]).toContain('2 CPUs')
+  expect(verdicts.slice(2)).toEqual([verdicts[1], ['', verdicts[1]![1]]])
+})
+
+it('draws the resource for which a kubelet refuses a pod', async () => {
+  const { charts, drawings } = await playLab({ nodes, pod: createPod('big', 8, { nodeName: 'node-1' }), commands: [] })
+
+  expect(charts[0]!.resource).toBe('cpu')
+  expect(readParts(drawings[0]!, 'node-1/verdict')).toBe('big: OutOfcpu')
+})
+
 it('moves a pod from the tray into its jar, after the verdicts', async () => {
   const { charts, drawings } = await playLab(LABS.taints)
   const [pod] = listPodParts(drawings.at(-1)!, charts.at(-1)!, 'moth')

@@ -19,7 +19,7 @@ import { playLab, readParts } from './play-lab.ts'
 const OUTCOMES: Record<keyof typeof LABS, [caption: string, shown: Record<string, string>]> = {
   taints: [
     'node-1 lost its taint, so the scheduler retries moth and binds it there.',
-    { 'node-1/verdict': 'taint removed', 'node-2/verdict': 'tainted', 'node-2/lid': 'spray:NoSchedule' },
+    { 'node-1/verdict': 'lost its taint', 'node-2/verdict': 'tainted', 'node-2/lid': 'spray:NoSchedule' },
   ],
   noExecute: ['web-3 goes to node-2: node-1 is tainted. agent tolerates it and stays.', { 'pod/': 'cache' }],
   drain: ['logs-1 stays: it belongs to a DaemonSet.', { 'node-1/lid': 'cordoned', 'pod/': 'web-1' }],
@@ -29,7 +29,7 @@ const OUTCOMES: Record<keyof typeof LABS, [caption: string, shown: Record<string
   ],
   newNode: [
     'node-3 has joined, so the scheduler retries web-6 and binds it there.',
-    { 'node-3/verdict': 'new', 'node-1/verdict': 'full' },
+    { 'node-3/verdict': 'has joined', 'node-1/verdict': 'full' },
   ],
   label: [
     'node-2 now has disk=ssd, so the scheduler retries db and binds it there.',

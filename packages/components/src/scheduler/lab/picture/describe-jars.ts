@@ -16,32 +16,42 @@ export function listOccupants({ pods }: LabChart, { name }: LabNode): LabPod[] {
   return onNode.filter(pod => !pod.departure || onNode.findLast(other => other.name === pod.name) === pod)
 }
 
+/** Any effect but the usual one matters more than the word "taint". */
+function listTaintTexts(t: LabContext['t'], taint: string, effect?: string): string[] {
+  const whole = `${taint}:${effect}`
+  return [
+    t('taint', { taint: whole }),
+    effect === 'NoSchedule' ? t('taint', { taint }) : whole,
+    taint,
+    taint.split('=')[0]!,
+  ]
+}
+
 /** The taint that decides comes first, and the last lid counts those that have no room. */
-function describeLids({ canvas }: LabContext, { decision }: LabChart, { name, lids }: LabNode): JarLid[] {
+function describeLids({ canvas, t }: LabContext, { decision }: LabChart, { name, lids }: LabNode): JarLid[] {
   const deciding = decision?.nodes.find(node => node.name === name)?.taint
   const isDeciding = ({ taint }: LabNode['lids'][number]) =>
     !taint || taint.split('=')[0] === deciding?.name.split('/').at(-1)
   const ranked = lids.length > MAX_LIDS ? lids.toSorted((a, b) => Number(isDeciding(b)) - Number(isDeciding(a))) : lids
 
   return ranked.slice(0, MAX_LIDS).map(({ taint, effect }, index) => {
-    const texts = taint ? [`${taint}:${effect}`, taint, taint.split('=')[0]!] : [canvas.t('cordoned')]
+    const texts = taint ? listTaintTexts(t, taint, effect) : [canvas.t('cordoned')]
     const more = index === MAX_LIDS - 1 && lids.length > MAX_LIDS ? ` +${lids.length - MAX_LIDS}` : ''
     return { texts: texts.map(text => text + more), isOpen: effect === 'PreferNoSchedule' }
   })
 }
 
-/** An obstacle is the command's result, so it replaces the verdict. So does whatever has opened the only node that fits. */
-function chooseVerdict({ decision }: LabChart, { name, note }: LabNode, verdict?: JarVerdict): JarVerdict | undefined {
-  const texts = note ? listWordings(note.text) : []
-  if (note?.isObstacle) return { kind: 'failed', texts }
-  if (!decision) return note && { kind: 'passed', texts }
-
-  const feasible = decision.nodes.filter(({ score }) => score)
-  if (note && name === decision.chosen && feasible.length === 1) return { kind: 'chosen', texts }
+/** An obstacle is the command's result, so it replaces the scheduler's verdict. */
+function chooseVerdict(chart: LabChart, { name, note }: LabNode, verdict?: JarVerdict): JarVerdict | undefined {
+  const { decision, lastFailure, winnerNote } = chart
+  if (note?.isObstacle) return { kind: 'failed', texts: listWordings(note.text) }
+  if (winnerNote && name === decision?.chosen) return { kind: 'chosen', texts: listWordings(winnerNote) }
 
   // The scheduler checks only one node for a DaemonSet's pod, and for one that has preempted others.
-  const isChecked = decision.nodes.some(node => node.name === name && (node.score || node.rejection))
-  return isChecked ? verdict : undefined
+  const isChecked = (decision ?? lastFailure)?.nodes.some(node => node.name === name && (node.score || node.rejection))
+  if (isChecked) return verdict
+
+  return note && { kind: 'passed', texts: listWordings(note.text) }
 }
 
 export function describeJars(context: LabContext, chart: LabChart, describePods: (pods: LabPod[]) => JarPod[]): Jar[] {
@@ -49,7 +59,8 @@ export function describeJars(context: LabContext, chart: LabChart, describePods:
   const { decision, resource, unit } = chart
   // If the winner shows an obstacle instead of its score, the others have nothing to compare with.
   const isStuck = chart.nodes.some(({ name, note }) => name === decision?.chosen && note?.isObstacle)
-  const verdicts = decision && !isStuck ? describeVerdicts(t, decision, resource) : undefined
+  const judged = decision ?? chart.lastFailure
+  const verdicts = judged && !isStuck ? describeVerdicts(t, judged, resource) : undefined
 
   return chart.nodes.map(node => ({
     id: node.name,

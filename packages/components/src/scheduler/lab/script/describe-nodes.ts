@@ -13,7 +13,8 @@ import { stripPrefix } from '../../script/scheduler-filters.ts'
 import { findDecidingAdvantage, getChosenNode, RESOURCES_FIT } from '../../script/scheduler-plugins.ts'
 import { MAX_DRAWN_NODES, selectNodes } from '../../script/select-nodes.ts'
 import { compareNodes, findNode, formatLabel, listChangedLabels, listLids } from './compare-nodes.ts'
-import { createPhrase } from './phrases.ts'
+import { findPod } from './list-pod-changes.ts'
+import { createPhrase, describePods } from './phrases.ts'
 
 export interface NodeView {
   /** The names of the drawn nodes. */
@@ -31,6 +32,11 @@ const HOSTNAME_LABEL = 'kubernetes.io/hostname'
 const MILLICORES = 1000
 /** Of a node's capacity. */
 const MIN_SHARE = 1 / 4
+/** A pod with `nodeName` has no decision, but its kubelet can refuse it. */
+const KUBELET_SHORTAGES = {
+  OutOfcpu: { resource: 'cpu', unit: 'cpu', convert: (amount: number) => amount / MILLICORES },
+  OutOfmemory: { resource: 'memory', unit: 'MiB', convert: (amount: number) => Math.round(amount / 2 ** 20) },
+}
 const OPENINGS = ['joined', 'uncordoned', 'untainted']
 
 /** Those that a command changes come first, then the winners of the printed steps, and then those that a single decision would draw. */
@@ -83,22 +89,29 @@ function findShortage({ chart }: LabDecision): NodeResource | undefined {
   return chart.nodes.findLast(({ rejection }) => rejection?.plugin === RESOURCES_FIT)?.resource
 }
 
-export function createNodeView(plan: LabPlan): NodeView {
-  const changes = [plan.setup, ...plan.changes]
-  // The last page tells the story, so it shows the resource that was short last.
+/** The last page tells the story, so the jars hold the resource that was short last. */
+function chooseResource({ setup, changes }: LabPlan): Pick<NodeView, 'resource' | 'unit' | 'convert'> {
+  const reasons = changes.at(-1)!.after.finished.map(({ pod }) => pod.status?.reason)
+  const refused = Object.entries(KUBELET_SHORTAGES).find(([reason]) => reasons.includes(reason))?.[1]
+  const decisions = changes.flatMap(change => change.decisions)
   const decisive =
-    changes.flatMap(({ decisions }) => decisions).findLast(findShortage) ??
-    plan.changes.flatMap(({ decisions }) => decisions).findLast(findWinningResource)
-  const { name: resource, unit = 'cpu' } = (decisive && (findShortage(decisive) ?? findWinningResource(decisive))) ?? {}
+    [...setup.decisions, ...decisions].findLast(findShortage) ??
+    (refused ? undefined : decisions.findLast(findWinningResource))
+  if (!decisive) return refused ?? { ...KUBELET_SHORTAGES.OutOfcpu, resource: undefined }
 
+  const { name, unit } = (findShortage(decisive) ?? findWinningResource(decisive))!
   return {
-    drawn: selectDrawnNodes(plan),
-    labelKeys: [...new Set(changes.flatMap(listLabelKeys))].filter(key => key !== HOSTNAME_LABEL),
-    resource,
+    resource: name,
     unit,
-    convert: (amount, round) =>
-      decisive && resource ? convertAmount(decisive.attempt.decision, resource, amount, round) : amount / MILLICORES,
+    convert: (amount, round) => convertAmount(decisive.attempt.decision, name, amount, round),
   }
+}
+
+export function createNodeView(plan: LabPlan): NodeView {
+  const labelKeys = [...new Set([plan.setup, ...plan.changes].flatMap(listLabelKeys))].filter(
+    key => key !== HOSTNAME_LABEL,
+  )
+  return { drawn: selectDrawnNodes(plan), labelKeys, ...chooseResource(plan) }
 }
 
 export function getPodAmount(pod: Pod, { resource = 'cpu', convert }: NodeView): number {
@@ -126,6 +139,15 @@ function listLabels(versions: readonly Node[], { labelKeys }: NodeView): LabNode
 function findNote(name: string, { before, after }: PlannedChange, obstacles: readonly Obstacle[]): LabNode['note'] {
   const obstacle = obstacles.find(({ node }) => node === name)
   if (obstacle) return { text: createPhrase(`node.${obstacle.kind}`, obstacle.params), isObstacle: true }
+
+  const refused = after.finished.find(
+    pod => pod.nodeName === name && pod.pod.status?.reason && !findPod(before.finished, pod),
+  )
+  if (refused)
+    return {
+      text: createPhrase('node.stuck', { ...describePods([refused]), reason: refused.pod.status!.reason! }),
+      isObstacle: true,
+    }
 
   const change = compareNodes(before.nodes, after.nodes).find(
     ({ node, kind }) => node === name && OPENINGS.includes(kind),

@@ -29,7 +29,7 @@ const REMEDIES: Readonly<Record<string, readonly NodeChange['kind'][]>> = {
 }
 
 /** The DaemonSet controller pins each of its pods to one node, and the scheduler checks no other. */
-export function findPinnedNode({ attempt }: LabDecision): string | undefined {
+export function findPinnedNode({ attempt }: Pick<LabDecision, 'attempt'>): string | undefined {
   const isDaemon = findController(attempt.subject.pod)?.kind === 'DaemonSet'
   return isDaemon ? attempt.decision.preFilter.onlyNodes?.[0] : undefined
 }
@@ -172,4 +172,10 @@ export function explainLabDecision(decision: LabDecision, replaced?: string): Ca
   const origin = old && createPhrase(old === pod ? 'recreated' : 'replacement', { pod, replaced: old })
 
   return { ...explanation, params: { ...explanation.params, pod, subject: origin || pod } }
+}
+
+/** A few words for the winner, if it is the only node that fits and the pod has no rule that explains that. */
+export function explainOnlyFit({ caption, params }: Caption): Phrase | undefined {
+  if (caption === 'retried' && params.outcome === 'only') return createPhrase('note.reopened', params)
+  return ['preempted', 'daemon', 'only'].includes(caption) ? createPhrase(`note.${caption}`, params) : undefined
 }

@@ -1,5 +1,5 @@
 /** Turns a recorded lab into frames: one for each change, and one for each decision that follows it. */
-import type { SchedulingChart, SchedulingLabChart, Text } from '#scenes/frames'
+import type { CandidateNode, SchedulingChart, SchedulingLabChart, Text } from '#scenes/frames'
 import type { Show, Warn } from '#scenes/input'
 import type { Obstacle } from './find-obstacles.ts'
 import type { PodChanges } from './list-pod-changes.ts'
@@ -9,9 +9,10 @@ import type { PodList } from './pod-list.ts'
 import type { RecordedLab } from './record-lab.ts'
 import { NODE_UNSCHEDULABLE } from '../../script/scheduler-filters.ts'
 import { NODE_AFFINITY, TAINT_TOLERATION } from '../../script/scheduler-plugins.ts'
+import { compareNodes } from './compare-nodes.ts'
 import { createNodeView, describeNodes } from './describe-nodes.ts'
 import { explainChange } from './explain-change.ts'
-import { explainLabDecision, findPinnedNode } from './explain-lab-decision.ts'
+import { explainLabDecision, explainOnlyFit, findPinnedNode } from './explain-lab-decision.ts'
 import { explainOutcome } from './explain-outcome.ts'
 import { findPod, listPodChanges } from './list-pod-changes.ts'
 import { createPhrase } from './phrases.ts'
@@ -45,10 +46,14 @@ function selectObstacles({ changes }: StepBuilder, change: PlannedChange, isOutc
   return source?.obstacles.filter(({ kind }) => kind === 'budget') ?? []
 }
 
-function addStep(builder: StepBuilder, text: Text, isOutcome: boolean, decision?: SchedulingChart): void {
+function addStep(
+  builder: StepBuilder,
+  text: Text,
+  details: Pick<SchedulingLabChart, 'isOutcome' | 'decision' | 'winnerNote' | 'lastFailure'>,
+): void {
   const { list, ignored, changes, show } = builder
   const change = changes.at(-1)!
-  const nodes = describeNodes(changes, selectObstacles(builder, change, isOutcome), list.view)
+  const nodes = describeNodes(changes, selectObstacles(builder, change, details.isOutcome), list.view)
 
   const chart: SchedulingLabChart = {
     type: 'scheduling-lab',
@@ -60,10 +65,9 @@ function addStep(builder: StepBuilder, text: Text, isOutcome: boolean, decision?
     resource: list.view.resource,
     unit: list.view.unit,
     ignored,
-    isOutcome,
-    decision,
+    ...details,
   }
-  show(decision ? 'decision' : 'change', { text }, { chart })
+  show(details.decision ? 'decision' : 'change', { text }, { chart })
 }
 
 function addChangeStep(builder: StepBuilder, change: PlannedChange, pods: PodChanges): void {
@@ -79,7 +83,8 @@ function addChangeStep(builder: StepBuilder, change: PlannedChange, pods: PodCha
     showDeparture(list, departure)
   if (isOutcome) finishChange(list, change, pods)
 
-  addStep(builder, explainChange(change, pods), isOutcome)
+  const lastFailure = isOutcome ? recallFailure(builder, change) : undefined
+  addStep(builder, explainChange(change, pods), { isOutcome, lastFailure })
 }
 
 /** Brings the list up to the end of a change. */
@@ -90,12 +95,30 @@ function finishChange(list: PodList, { after }: PlannedChange, { departures }: P
 }
 
 /** A DaemonSet's pod is checked against one node only, so the others have no verdict. */
-function toChart(decision: LabDecision): SchedulingChart {
+function toChart(decision: Pick<LabDecision, 'attempt' | 'chart'>): SchedulingChart {
   const pinned = findPinnedNode(decision)
   const nodes = decision.chart.nodes.map(node =>
     pinned && node.name !== pinned ? { ...node, rejection: undefined } : node,
   )
   return { ...decision.chart, nodes, stage: 'next' }
+}
+
+/** The scheduler retries a pod only if that might help, so a verdict is dropped once what it read has changed. */
+function recallFailure({ changes, list }: StepBuilder, change: PlannedChange): SchedulingChart | undefined {
+  const { nodes, pods } = change.after
+  const isWaiting = (subject: ObservedPod) => pods.some(({ uid, nodeName }) => uid === subject.uid && !nodeName)
+  const attempt = changes.flatMap(({ attempts }) => attempts).findLast(({ subject }) => isWaiting(subject))
+  if (!attempt) return undefined
+
+  const listUids = (all: readonly ObservedPod[], node: string) =>
+    all.flatMap(pod => (pod.nodeName === node ? pod.uid : [])).join()
+  const isStale = ({ name, rejection }: CandidateNode) =>
+    NODE_FILTERS.includes(rejection?.plugin ?? '')
+      ? compareNodes(attempt.nodes, nodes).some(({ node }) => node === name)
+      : listUids(attempt.pods, name) !== listUids(pods, name)
+
+  const chart = toChart({ attempt, chart: describeAttempt(attempt, change, list.view.drawn) })
+  return { ...chart, nodes: chart.nodes.map(node => (isStale(node) ? { ...node, rejection: undefined } : node)) }
 }
 
 /** Lists the pods that have a part in the verdict on their node. Any other that is terminating can be shown as gone. */
@@ -123,7 +146,7 @@ function addDecisionSteps(builder: StepBuilder, change: PlannedChange, pods: Pod
     const { caption, params } = explainLabDecision(decision, pods.replaced.get(planned.attempt.subject.uid))
     const sentence = createPhrase(`decision.${caption}`, params)
     const text = isOutcome ? explainOutcome(builder.changes, pods, sentence) : sentence
-    addStep(builder, text, isOutcome, toChart(decision))
+    addStep(builder, text, { isOutcome, decision: toChart(decision), winnerNote: explainOnlyFit({ caption, params }) })
   }
 }
 
@@ -141,7 +164,7 @@ export function showLab(lab: RecordedLab, show: Show, warn: Warn): void {
   const plan = planSteps(lab, warn)
   const list: PodList = { view: createNodeView(plan), getVersion: plan.getVersion, pods: new Map(), rejections: [] }
   const ignored = [...new Set(lab.warnings.flatMap(([, , name]) => name ?? []))]
-  const builder: StepBuilder = { list, ignored, changes: [], show }
+  const builder: StepBuilder = { list, ignored, changes: [plan.setup], show }
   listExistingPods(list, plan.setup)
 
   for (const change of plan.changes) {

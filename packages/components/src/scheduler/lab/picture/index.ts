@@ -67,7 +67,7 @@ function drawTray(context: LabContext, chart: LabChart, { tray }: LabPlan): void
   const { index } = canvas.frame
   const { pods, notes } = tray.contents[index]!
   const start = chart.decision ? PODS_CHANGE_AT : PODS_CHANGE_AT + CHANGE
-  canvas.add('tray', tray.box, drawTrayFrame(context, tray.box), index > 0 && fadeIn(LEAD))
+  canvas.add('tray', tray.box, drawTrayFrame(context, tray.box), index > 0 && fadeIn(start))
 
   for (const [row, { box, shapes }] of notes.entries())
     canvas.add(`tray/note/${row}`, box, shapes, index > 0 && fadeIn(start + CHANGE))
@@ -79,9 +79,13 @@ function drawTray(context: LabContext, chart: LabChart, { tray }: LabPlan): void
 function getPodMotion({ canvas }: LabContext, chart: LabChart, { tray }: LabPlan, { pod, box }: JarPart): Motion {
   const wasInTray = tray?.contents[canvas.frame.index - 1]?.pods.some(other => other.pod.id === pod!.id)
   const isPlaced = chart.pods.some(other => other.id === pod!.id && isSubject(other, chart))
-  if (!tray || wasInTray || !isPlaced) return morph(PODS_CHANGE_AT, wasInTray ? TRIP : CHANGE)
+  if (wasInTray) return morph(PODS_CHANGE_AT)
+  if (tray && isPlaced) return slideIn(round(tray.box.x - box.x), round(tray.box.y - box.y), PODS_CHANGE_AT, TRIP)
 
-  return slideIn(round(tray.box.x - box.x), round(tray.box.y - box.y), PODS_CHANGE_AT, TRIP)
+  // A rollout's last old pod leaves after its replacement has landed. Other changes are what the scheduler saw.
+  if (chart.decision?.chosen && !isPlaced)
+    return morph(chart.isOutcome && pod!.state === 'leaving' ? PODS_CHANGE_AT + TRIP : 0, CHANGE)
+  return morph(PODS_CHANGE_AT, CHANGE)
 }
 
 /** A strip that the step's pod leaves empty stays until then, as an overlay of the winner's tint. */
@@ -89,8 +93,11 @@ function getNodeMotion(context: LabContext, chart: LabChart, { tray }: LabPlan, 
   if (role === 'free') return fadeIn(PODS_CHANGE_AT + CHANGE)
   if (role !== 'chosen' || !tray || tray.isPermanent || listPending(chart).length > 0) return fadeIn(LEAD)
 
-  const strip = createOverlay(tray.box, drawTrayFrame(context, tray.box), [0, PODS_CHANGE_AT], [], CHANGE)
-  return { ...fadeIn(LEAD), overlays: [strip] }
+  const strip = createOverlay(tray.box, drawTrayFrame(context, tray.box), [0, PODS_CHANGE_AT], [], CHANGE / 2)
+  // It would hide the pods that are still in it.
+  const { pods = [] } = tray.contents[context.canvas.frame.index - 1] ?? {}
+  const waiting = pods.map(({ pod, box }) => createOverlay(box, drawHexagonPod(box, pod), [0, PODS_CHANGE_AT]))
+  return { ...fadeIn(LEAD), overlays: [strip, ...waiting] }
 }
 
 function drawJars(context: LabContext, chart: LabChart, plan: LabPlan): void {

@@ -80,4 +80,5 @@ export function findRollout({ before, after, command }: RecordedChange, getVersi
       isComplete: running.length === pods.length,
     }
   }
+  return undefined
 }

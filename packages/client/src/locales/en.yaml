@@ -98,6 +98,7 @@ scene:
       with: '{share} with {pod}'
       the-pod: the pod
       pinned: pinned here
+      only-fit: the only fit
       replicas: '{count, plural, one {a replica} other {# replicas}}'
       both-free: '{length, select, long {CPU {cpu} free, memory {memory}} other {CPU {cpu}, RAM {memory}}}'
       random: random pick
@@ -126,7 +127,7 @@ scene:
       hostPort: needs host port {selector}
       spread: 'spread: {mode, select, required {skew} other {prefers a skew of}} at most {maxSkew, number} per {topology}{minDomains, plural, =0 {} other {, minDomains #}}'
       podAffinity: 'affinity: {mode, select, required {only} other {preferably}} {topology, select, node {beside} other {in the {topology} of}} {selector} pods'
-      podAntiAffinity: 'anti-affinity: {mode, select, required {never} other {preferably not}} {topology, select, node {beside} other {in the {topology} of}} another {selector} pod'
+      podAntiAffinity: 'anti-affinity: {mode, select, required {never} other {preferably not}} {topology, select, node {beside} other {in the {topology} of}} {subject, select, same {another {selector} pod} other {{selector} pods}}'
       refusal: another pod’s anti-affinity keeps it away
       name: '{kind, select, spread {topology spread} podAffinity {pod affinity} hostPort {host port} other {anti-affinity}}'
       room: 'needs {resource, select, pods {room for one more pod} cpu {{quantity} of CPU on one node} memory {{quantity} of memory on one node} storage {{quantity} of storage on one node} other {{quantity} on one node}}'

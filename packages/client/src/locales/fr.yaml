@@ -97,6 +97,7 @@ scene:
       with: '{share} avec {pod}'
       the-pod: le pod
       pinned: épinglé ici
+      only-fit: seul à convenir
       replicas: '{count, plural, one {un réplica} other {# réplicas}}'
       both-free: '{length, select, long {libre : CPU {cpu}, mémoire {memory}} other {CPU {cpu}, RAM {memory}}}'
       random: tiré au sort
@@ -124,7 +125,7 @@ scene:
       hostPort: exige le port {selector} de l’hôte
       spread: 'répartition : écart {mode, select, required {} other {souhaité }}d’au plus {maxSkew, number} par {topology, select, node {nœud} other {{topology}}}{minDomains, plural, =0 {} other {, minDomains #}}'
       podAffinity: 'affinité : {mode, select, required {toujours} other {de préférence}} avec un pod {selector}{topology, select, node {} other { (même {topology})}}'
-      podAntiAffinity: 'anti-affinité : {mode, select, required {jamais} other {si possible pas}} avec un autre pod {selector}{topology, select, node {} other { (même {topology})}}'
+      podAntiAffinity: 'anti-affinité : {mode, select, required {jamais} other {si possible pas}} avec un {subject, select, same {autre } other {}}pod {selector}{topology, select, node {} other { (même {topology})}}'
       refusal: l’anti-affinité d’un autre pod l’écarte
       name: '{kind, select, spread {répartition} podAffinity {affinité de pod} hostPort {port de l’hôte} other {anti-affinité}}'
       room: 'exige {resource, select, pods {une place pour un pod} cpu {{quantity} de CPU sur un même nœud} memory {{quantity} de mémoire sur un même nœud} storage {{quantity} de stockage sur un même nœud} other {{quantity} sur un même nœud}}'

@@ -141,6 +141,8 @@ export interface PodRule {
   maxSkew?: number
   minDomains?: number
   weight?: number
+  /** An affinity's selector also matches the pod that has the rule. */
+  matchesSelf?: boolean
 }
 
 /** What a `PodRule` finds on a node. */

@@ -11,6 +11,8 @@ import {
 import { NODE_AFFINITY, RESOURCES_FIT, TAINT_TOLERATION } from '../script/scheduler-plugins.ts'
 import { formatAmount, formatLabel, listNameTexts } from './text.ts'
 
+const MAX_NAMED_PODS = 2
+
 /** The labels that decide whether the node meets a rule, such as `disk=ssd, no gpu label`. */
 export function listDecidingLabels(t: Translate, compared: ComparedNode | undefined): string[] {
   const labels = compared?.labels.filter(({ isDeciding }) => isDeciding) ?? []
@@ -31,7 +33,7 @@ export function describeRequiredLabels(t: Translate, { requiredLabels }: Candida
 export function describeNearbyPods(t: Translate, { kind, topologyKey }: PodRule, result: PodRuleResult): string[] {
   const domain = topologyKey ? `${stripPrefix(topologyKey)}=${result.domain}` : 'node'
   const count = result.pods.length
-  const names = [...listNameTexts(result.pods), t('quantity', { unit: 'pods', count })]
+  const names = [...(count > MAX_NAMED_PODS ? [] : listNameTexts(result.pods)), t('quantity', { unit: 'pods', count })]
 
   return count > 0 ? names.map(pods => t('nearby', { kind, pods, count, domain })) : []
 }
@@ -81,11 +83,14 @@ export function describeRejection(
 }
 
 /** How a feasible node meets the rule that the author wrote, or else that the pod fits. */
-export function describeFit(t: Translate, { podRules = [] }: SchedulingChart, node: CandidateNode): string[] {
+export function describeFit(t: Translate, chart: SchedulingChart, node: CandidateNode): string[] {
+  const { podRules = [], nodes, stage } = chart
   const index = podRules.findIndex(({ kind, isRequired }) => kind === 'podAffinity' && isRequired)
   const nearby = index < 0 ? [] : describeNearbyPods(t, podRules[index]!, node.ruleResults![index]!)
   const labels = node.requiredLabels?.isMatch ? describeRequiredLabels(t, node, true).slice(0, -1) : []
   const tolerated = node.taint?.outcome === 'tolerated' ? [t('jar.tolerated')] : []
 
-  return [...nearby, ...tolerated, ...labels, t('jar.fits')]
+  const isOnly = stage !== 'filter' && nodes.length > 1 && nodes.every(other => other === node || other.rejection)
+
+  return [...nearby, ...tolerated, ...labels, t(isOnly ? 'jar.only-fit' : 'jar.fits')]
 }

@@ -31,18 +31,20 @@ function formatTerms(t: Translate, { terms }: LabelRule): string {
   return terms.map(requirements => requirements.map(format).join(', ')).join(` ${t('rule.or')} `)
 }
 
-function describePodRule(t: Translate, rule: PodRule, index: number): RuleText {
+function describePodRule(t: Translate, { podRules }: SchedulingChart, rule: PodRule): RuleText {
   const { kind, isRequired, selector, topologyKey = 'node', maxSkew = 0, minDomains = 0 } = rule
+  const app = RE_APP_LABEL.exec(selector)?.[1] ?? selector
   const params = {
+    subject: rule.matchesSelf ? 'same' : 'other',
     mode: isRequired ? 'required' : 'preferred',
-    selector: RE_APP_LABEL.exec(selector)?.[1] ?? selector,
+    selector: app,
     topology: stripPrefix(topologyKey),
     maxSkew,
     minDomains,
   }
 
   return {
-    id: `rule-${index}`,
+    id: `rule-${podRules!.indexOf(rule)}`,
     texts: [t(`rule.${kind}`, params), t('rule.name', { kind })],
   }
 }
@@ -75,14 +77,15 @@ export function describeRequests(t: Translate, { nodes, stage }: SchedulingChart
 }
 
 /** The rules that the author wrote. Requests aren't among them. */
-export function listPodRules(t: Translate, { pod, podRules = [] }: SchedulingChart): RuleText[] {
+export function listPodRules(t: Translate, chart: SchedulingChart): RuleText[] {
+  const { pod, podRules = [] } = chart
   const { labelRules = [], volumeRules = [], tolerations = [], priority, preemptionPolicy } = pod
   const createRule = (id: string, texts: string[]): RuleText => ({ id, texts })
   const tolerated = tolerations.map(text => text.replace(RE_EXISTS, '') || t('rule.every-taint'))
   const listTolerations = () => listNameTexts([...new Set(tolerated)]).map(taints => t('rule.tolerates', { taints }))
 
   return [
-    ...podRules.flatMap((rule, index) => (rule.kind === 'refusal' ? [] : describePodRule(t, rule, index))),
+    ...podRules.flatMap(rule => (rule.kind === 'refusal' ? [] : describePodRule(t, chart, rule))),
     ...describeLabelRules(t, labelRules),
     ...volumeRules.map(rule => createRule(VOLUME_BINDING, [t('rule.volume', { labels: formatTerms(t, rule) }), 'PV'])),
     ...(tolerations.length > 0 ? [createRule('tolerations', listTolerations())] : []),
@@ -96,7 +99,7 @@ function describeBlockingRule(t: Translate, chart: SchedulingChart, node: Candid
   if (!cause) return []
 
   const { id, plugin, rule } = cause
-  if (rule) return [describePodRule(t, rule, chart.podRules!.indexOf(rule))]
+  if (rule) return [describePodRule(t, chart, rule)]
 
   const written = listPodRules(t, chart).filter(candidate => candidate.id === id)
   if (written.length > 0) return written

@@ -141,6 +141,7 @@ function listAffinityRules(cycle: SchedulingCycle): MatchedRule[] {
     selector: formatTerms(cycle, [term]),
     topologyKey: term.topologyKey,
     weight,
+    matchesSelf: matchesTerm(cycle, term, cycle.pod),
     matches: findMatches(cycle, other => matchesTerm(cycle, term, other)),
   })
 

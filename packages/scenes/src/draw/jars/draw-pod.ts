@@ -6,7 +6,7 @@ import { fillBox, measureLabel } from '../charts/chart-builder.ts'
 import { centreLines, LINE_HEIGHT, pickFittingText, wrapFittingText } from '../charts/fit-text.ts'
 import { createPath, edge, faint, getColour, ink, paper, red, round, soft } from '../shapes.ts'
 import { drawChips } from './icons.ts'
-import { HEXAGON, splitName } from './pack-hexagons.ts'
+import { getTipHeight, HEXAGON, splitName } from './pack-hexagons.ts'
 import { DEFAULT_POD_COLOUR } from './pod-colours.ts'
 
 interface PodPaint {
@@ -55,13 +55,14 @@ function drawName(box: Box, lines: readonly string[], { state }: JarPod, style: 
 export function drawHexagonPod(box: Box, pod: JarPod): Shape[] {
   const { x, y, w, h } = box
   const { shape, text } = getPaint(pod, true)
+  const tip = getTipHeight(h)
   const corners = [
     [x + w / 2, y],
-    [x + w, y + h / 4],
-    [x + w, y + h * 0.75],
+    [x + w, y + tip],
+    [x + w, y + h - tip],
     [x + w / 2, y + h],
-    [x, y + h * 0.75],
-    [x, y + h / 4],
+    [x, y + h - tip],
+    [x, y + tip],
   ]
   const outline = createPath(`M${corners.map(corner => corner.map(round).join(' ')).join('L')}z`, shape)
 

@@ -2,6 +2,7 @@
 import type { Box } from '../shapes.ts'
 import type { HexagonGrid, JarPlace, JarPod } from './jar-types.ts'
 import { createBox, measureLabel } from '../charts/chart-builder.ts'
+import { LINE_HEIGHT } from '../charts/fit-text.ts'
 import { splitInTwoLines } from '../shapes.ts'
 import { mergePods } from './stack-blocks.ts'
 
@@ -10,26 +11,37 @@ const GAP = 5
 /** In characters. */
 const MAX_UNBROKEN_LENGTH = 7
 const HEIGHT_STEP = 2
-/** Of a regular hexagon: its width, and the distance between nested rows, as shares of its height. */
-const RATIO = { width: 0.87, nestedRow: 0.75 }
+/** Of a regular hexagon, as a share of its height. */
+const WIDTH_RATIO = 0.87
 
 /** What follows a name, as in `web-1 v2`, gets the second line. */
 export function splitName(name: string): string[] {
   const space = name.lastIndexOf(' ')
   if (space >= 0) return [name.slice(0, space), name.slice(space + 1)]
 
+  const suffixStart = name.indexOf('…') + 1
+  if (suffixStart > 1) return [name.slice(0, suffixStart), name.slice(suffixStart)]
+
   return name.length > MAX_UNBROKEN_LENGTH ? splitInTwoLines(name) : [name]
 }
 
-/** A name may take two lines in a tall hexagon. */
+/** The narrowest wording. It may take two lines in a tall hexagon. */
 function measureName({ texts }: JarPod, height: number): number {
-  const name = texts.at(-1)!
-  const lines = height >= HEXAGON.twoLineHeight ? splitName(name) : [name]
-  return Math.max(...lines.map(line => measureLabel(line, { size: 18, weight: 700 }))) + 2 * HEXAGON.padding + 1
+  const widths = texts.map(name => {
+    const lines = height >= HEXAGON.twoLineHeight ? splitName(name) : [name]
+    return Math.max(...lines.map(line => measureLabel(line, { size: 18, weight: 700 })))
+  })
+
+  return Math.min(...widths) + 2 * HEXAGON.padding + 1
+}
+
+/** That of a regular hexagon, unless its sides would be lower than its text. */
+export function getTipHeight(height: number): number {
+  return Math.min(height / 4, (height - LINE_HEIGHT) / 2)
 }
 
 function getRowPitch(height: number, columns: number): number {
-  return (columns > 1 ? height * RATIO.nestedRow : height) + GAP
+  return (columns > 1 ? height - getTipHeight(height) : height) + GAP
 }
 
 /** Every other row is one shorter, and nests in the one below. */
@@ -42,7 +54,7 @@ export function fitHexagons(pods: readonly JarPod[], count: number, jar: Pick<Bo
   const width = jar.w - 2 * GAP
 
   for (let h = Math.min(HEXAGON.maxHeight, jar.h - GAP); ; h -= HEIGHT_STEP) {
-    const w = Math.min(width, Math.max(h * RATIO.width, ...pods.map(pod => measureName(pod, h))))
+    const w = Math.min(width, Math.max(h * WIDTH_RATIO, ...pods.map(pod => measureName(pod, h))))
     const columns = Math.floor((width + GAP) / (w + GAP))
     const rowCount = Math.floor((jar.h - GAP - h) / getRowPitch(h, columns)) + 1
     const rows = Array.from({ length: rowCount }, (_, row) => getRowLength(row, columns))

@@ -18,6 +18,7 @@ const CELL = { radius: 5, iconSize: 20, minIconSize: 12 }
 const LID = { overhang: 5, gap: 2, radius: 5, padding: 3 }
 /** Light enough for secondary text on a solid shape. */
 const DIMMED_OPACITY = 0.27
+const MIN_FREE_AMOUNT = 0.001
 const TINT_MARGIN = 24
 const ACCENT = getColour('kube-scheduler')
 
@@ -41,7 +42,11 @@ function createPodPart(jar: Jar, pod: JarPod, box: Box, shapes: Shape[]): JarPar
 
 /** A cell for each free CPU, from the rim down, or else one for all that is free. */
 function drawFree(jar: Jar, place: JarPlace, free: BlockStack['free'], cells: JarLayout['cells']): JarPart[] {
-  if (free.amount < 0.001 || (cells === 'none' && !jar.highlightsFree)) return []
+  if (cells === 'none' && !jar.highlightsFree) return []
+
+  // A full jar keeps the part, so that its last cells go only when the pod lands.
+  const part = { id: `${jar.id}/free`, role: 'free', box: getSpanBox(place, free.from, free.height) } as const
+  if (free.amount < MIN_FREE_AMOUNT) return [{ ...part, shapes: [] }]
 
   const unit = cells === 'none' ? free.height : free.height / free.amount
   const rim = free.from + free.height
@@ -61,7 +66,7 @@ function drawFree(jar: Jar, place: JarPlace, free: BlockStack['free'], cells: Ja
     ...boxes.map(box => fillBox(box, { r: Math.min(CELL.radius, box.h / 2), ...style })),
     ...drawChips(place.box.x + place.box.w / 2, centres, iconSize, jar.highlightsFree ? HIGHLIGHT.text : edge),
   ]
-  return [{ id: `${jar.id}/free`, role: 'free', box: getSpanBox(place, free.from, free.height), shapes }]
+  return [{ ...part, shapes }]
 }
 
 function drawContents(jar: Jar, place: JarPlace, layout: JarLayout): JarPart[] {

@@ -119,6 +119,6 @@ it('locates a lab’s errors, and publishes only its steps', async () => {
     expect(search(text), text).toContain(join('site', 'read', 'index.html'))
 
   // The controls play a single decision in the browser, without the lab's messages or its renderer.
-  expect(search('Can {length')).not.toEqual([])
+  expect(search('{cause, select')).not.toEqual([])
   expect(['{node} lost its taint', 'final-minus'].flatMap(search)).toEqual([])
 }, 600_000)

@@ -416,7 +416,6 @@ scene:
     outcomes:
       objects: '{count, number} {isPod, select, true {pod} other {object}}{count, plural, one {} other {s}}'
       counted: 'The controller counted {current} of {desired, plural, one {# pod} other {# pods}}, so it {action}.'
-      resized: 'The ReplicaSet wants {desired, plural, one {# pod} other {# pods}} and had {current, plural, =0 {none} other {#}}, so the controller {action}.'
       acted: '{writer} {action}.'
       started: 'created {pods}{status, select, none {} Completed {, which {count, plural, one {has} other {have}} completed} other {, which {count, plural, one {is} other {are}} now {isFailure, select, true {in } other {}}{status}{node, select, none {} other { on {node}}}}}'
       replaced: created {pods} to replace {replaced}

@@ -412,7 +412,6 @@ scene:
     outcomes:
       objects: '{count, number} {isPod, select, true {pod} other {objet}}{count, plural, one {} other {s}}'
       counted: 'Le contrôleur a compté {current, plural, one {# pod} other {# pods}} sur {desired} : il {action}.'
-      resized: 'Le ReplicaSet veut {desired, plural, one {# pod} other {# pods}} et {current, plural, =0 {n’en avait aucun} other {en avait #}} : le contrôleur {action}.'
       acted: '{writer} {action}.'
       started: 'a créé {pods}{status, select, none {} Completed {, qui {count, plural, one {a} other {ont}} terminé} other {, qui {count, plural, one {est} other {sont}} {isFailure, select, true {en } other {}}{status}{node, select, none {} other { sur {node}}}}}'
       replaced: a créé {pods} pour remplacer {replaced}

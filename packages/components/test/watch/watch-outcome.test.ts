@@ -1,59 +1,76 @@
 // @module-tag slow
+import type { WatchPanelsChart } from '#scenes/frames'
 import { expect, it } from 'vitest'
-import { stringify } from 'yaml'
+import { prepareAndPlay } from '#scenes/play'
+import { measureText } from '#scenes/shapes'
+import { VIEW_SIZE } from '#scenes/size'
+import scene from '../../src/watch/etcd-watch.ts'
 import { getWatchCaptions } from './play-watch-steps.ts'
+import { WATCH_EXAMPLES } from './watch-examples.ts'
 
-const SHOP = 'kubectl create deployment shop --image=nginx --replicas=3'
+type Example = keyof typeof WATCH_EXAMPLES
 
-async function getLastCaption(input: object): Promise<string | undefined> {
-  return (await getWatchCaptions({ watchers: [{ name: 'audit' }], ...input }, 'en')).at(-1)
+const LAST_CAPTIONS: Record<Example, string> = {
+  crashLoop: 'Pod crash is still the same pod: the kubelet has restarted its container 4 times.',
+  badImage:
+    'The ReplicaSet controller created pod C, which is now in ImagePullBackOff on node-2. Pods A and B stayed Running.',
+  rollback: 'ReplicaSet web v2 is back to 0 pods. ReplicaSet web v1 kept its 2 pods throughout.',
+  rollout: 'The rollout replaced A, B and C with D, E and F.',
+  newImage: 'In Deployment web, IMAGES went from nginx:1.27 to nginx:1.28.',
+  blueGreen: 'EndpointSlice shop now lists B (green) instead of A (blue). No pod changed.',
+  twoWorkloads:
+    'The ReplicaSet controller deleted pod A. The ReplicaSet controller created pod B, which is now Running on node-1.',
+  patch: 'In ConfigMap settings, data.fruit went from apple to mango. No pod changed.',
+  patchAndRestart: 'The patch changed no pod. The restart replaced A with B.',
+  label: 'ConfigMap settings now has the label env=dev.',
+  finalizer: 'ConfigMap settings is marked for deletion, but a finalizer still keeps it in etcd.',
+  namespace: 'The namespace controller deleted pod web (staging). Namespace staging is now gone from etcd.',
+  job: 'Job backup is now Complete, with 2/2 completions. The Job controller created pods A and B, which have completed.',
+  run: 'kubectl created pod web, which is now Running on node-2.',
+  heal: 'The controller counted 2 of 3 pods, so it created D to replace A. Pods B and C stayed Running.',
+  healUncounted: 'The ReplicaSet controller created D to replace A. Pods B and C stayed Running.',
+  healSome: 'kubectl deleted pods A and solo. The ReplicaSet controller created pod B, which is now Running on node-2.',
+  scaleUp:
+    'The controller counted 3 of 5 pods, so it created pods D and E. Pods A, B and C stayed Running.',
+  cascade: 'kubectl deleted Deployment web. The garbage collector deleted pods A, B and C.',
+  sameName:
+    'kubectl deleted pod web (dev), which stayed Terminating until the kubelet had stopped it. Pod web stayed Running.',
+  readiness: 'Pod web is still Running, but no longer Ready. EndpointSlice web now marks web as not ready.',
+  tooLarge: 'No node fits pod web: “4 Insufficient cpu, 1 node(s) had untolerated taint(s)”.',
+  drain: 'node-2 is now Ready, SchedulingDisabled. The ReplicaSet controller created B to replace A.',
+  uncordon: 'node-2 is Ready again. 4 nodes stayed Ready.',
+  noControllers: 'Deployment web now has 1 of 3 pods ready. No pod changed.',
 }
 
-function createDeployment(name: string, replicas: number): string {
-  const template = { metadata: { labels: { app: name } }, spec: { containers: [{ name, image: 'nginx' }] } }
-  const spec = { replicas, selector: { matchLabels: { app: name } }, template }
-  return `---\n${stringify({ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name }, spec })}`
-}
+it.each(Object.keys(WATCH_EXAMPLES) as Example[])('ends with what has changed, and fits two lines: %s', async name => {
+  const english = await getWatchCaptions(WATCH_EXAMPLES[name], 'en')
+  const french = await getWatchCaptions(WATCH_EXAMPLES[name], 'fr')
+
+  expect(english.at(-1)).toBe(LAST_CAPTIONS[name])
+  for (const caption of [...english, ...french])
+    expect(measureText(caption, 24, 500), caption).toBeLessThan(1.9 * VIEW_SIZE.width)
+})
+
+it('gives no reason that the slide doesn’t show for an undo', async () => {
+  const captions = await getWatchCaptions(WATCH_EXAMPLES.rollback, 'en')
+
+  expect(captions).toContain('The Deployment controller scales ReplicaSet web v2 down to 0. replicasets gets MODIFIED.')
+  expect(captions.join()).not.toMatch(/Ready|, so |v3/)
+})
 
 it.each([
-  [
-    'kubectl scale deployment shop --replicas=5',
-    'The ReplicaSet wants 5 pods and had 3, so the controller created D and E.',
-  ],
-  ['kubectl delete deployment shop', 'The owner was deleted, so the garbage collector deleted A, B and C.'],
-  [
-    'kubectl run web --image=nginx',
-    expect.stringMatching(/^kubectl created pod web, which is now Running on node-\d\.$/),
-  ],
-  ['kubectl run web --image=nginx:doesnotexist', expect.stringMatching(/^The image can’t be pulled/)],
-])('ends %s with what it has caused', async (write, caption) => {
-  const input = { watchers: [{ name: 'ReplicaSet controller' }], setup: [SHOP], writes: [write] }
+  ['namespace', 'DELETED staging'],
+  ['heal', 'MODIFIED A'],
+  ['job', 'MODIFIED backup'],
+] as const)('highlights the row that the last caption of %s is about', async (name, row) => {
+  const chart = (await prepareAndPlay(scene, WATCH_EXAMPLES[name])).at(-1)!.chart as WatchPanelsChart
+  const highlighted = chart.panels.flatMap(({ rows }) => rows).filter(({ isHighlighted }) => isHighlighted)
 
-  expect(await getLastCaption(input)).toEqual(caption)
+  expect(highlighted.map(({ label, text }) => `${label} ${text}`)).toEqual([row])
 })
 
-it('calls a pod a replacement only within its workload', async () => {
-  const files = {
-    'before.yaml': createDeployment('blue', 1) + createDeployment('green', 0),
-    'after.yaml': createDeployment('blue', 0) + createDeployment('green', 1),
-  }
-  const input = { files, setup: ['kubectl apply -f before.yaml'], writes: ['kubectl apply -f after.yaml'] }
+it('keeps the last step’s own caption for an author who has written the others', async () => {
+  const captions = await getWatchCaptions({ ...WATCH_EXAMPLES.run, hasCaptions: true }, 'en')
 
-  expect(await getLastCaption(input)).toBe('The ReplicaSet controller deleted A. The ReplicaSet controller created B.')
-})
-
-it('mentions the deleted pods if only some are replaced', async () => {
-  const input = { setup: [SHOP, 'kubectl run solo --image=nginx'], writes: ['kubectl delete pod solo A'] }
-
-  expect(await getLastCaption(input)).toBe('kubectl deleted A and solo. The ReplicaSet controller created D.')
-})
-
-it('names the namespace of a pod whose name is also in another', async () => {
-  const input = {
-    watchers: [{ name: 'audit', namespace: '*' }],
-    setup: ['kubectl create namespace dev', 'kubectl run web --image=nginx', 'kubectl run web -n dev --image=nginx'],
-    writes: ['kubectl delete pod web -n dev'],
-  }
-
-  expect(await getLastCaption(input)).toMatch(/^kubectl deleted pod web \(dev\)/)
+  expect(captions.at(-1)).toBe('The kubelet reports that pod web is Running. pods gets MODIFIED.')
 })

@@ -4,10 +4,11 @@ import type { Phrase } from '#scenes/frames'
 import type { ObjectHistory } from './list-histories.ts'
 import type { Revision } from './list-revisions.ts'
 import type { StepContext } from './print-objects.ts'
-import { startsTerminating } from './classify-revision.ts'
+import { isResize, startsTerminating } from './classify-revision.ts'
 import { countReplicas } from './count-replicas.ts'
 import { createOutcome, quoteStatus } from './explain-state.ts'
 import { groupBy } from './group-by.ts'
+import { isPodRevision } from './is-kind.ts'
 import { listLastWrites } from './list-histories.ts'
 import { getObjectId } from './name-objects.ts'
 import { nameObjects, nameWriter } from './sentences.ts'
@@ -59,24 +60,20 @@ function getWorkload(pod: Unstructured): string | undefined {
 
 /** Gives the count in the ReplicaSet controller's panel as the reason, if it accounts for all of these pods. */
 function explainCount(
-  { input, printer, write }: StepContext,
+  { input, printer }: StepContext,
   histories: readonly ObjectHistory[],
   first: Revision,
   action: Phrase,
 ): Finding | undefined {
   const isCounted = first.request.by === 'replicaset-controller'
-  const before = isCounted ? countReplicas(input, printer.recording, first.number - 1) : undefined
-  const desired = countReplicas(input, printer.recording, first.number)?.desired
+  const count = isCounted ? countReplicas(input, printer.recording, first.number - 1) : undefined
   const difference = first.type === 'ADDED' ? histories.length : -histories.length
-  if (!before || desired !== before.current + difference) return undefined
+  if (!count || count.desired !== count.current + difference) return undefined
 
-  const params = { current: before.current, desired, action }
-  if (before.desired !== desired) return createFinding(createOutcome('resized', params), histories)
-
-  const isCountedRow = ({ number, object }: Revision) =>
-    number < first.number && object.kind === 'Pod' && write.watchers.some(({ events }) => events.has(number))
-  const finding = createFinding(createOutcome('counted', params), histories)
-  const row = printer.recording.flatMap(({ revisions }) => revisions).findLast(isCountedRow)
+  const finding = createFinding(createOutcome('counted', { ...count, action }), histories)
+  const row = printer.recording
+    .flatMap(({ revisions }) => revisions.filter(({ number }) => number < first.number))
+    .findLast(revision => isPodRevision(revision) || isResize(revision) || revision.request.client === 'kubectl')
   return { ...finding, revision: row ?? finding.revision }
 }
 
@@ -106,13 +103,16 @@ function explainDeletion(context: StepContext, deleted: readonly ObjectHistory[]
   const objects = listObjects(deleted)
   const count = objects.length
   const first = findDeletion(deleted[0]!)
+  const last = deleted[0]!.revisions.at(-1)!
+  const isByKubelet = deleted.every(({ revisions }) => getWriterId(revisions.at(-1)!) === 'kubelet')
 
-  if (!first || first.request.client === 'etcd') {
+  // A finalizer has held it, so its row follows what happened meanwhile.
+  const isLate = first !== last && last.object.kind !== 'Pod'
+  if (!first || isLate || first.request.client === 'etcd') {
     const object = nameObjects(printer, objects, { isFirst: true })
-    return createFinding(createOutcome('gone', { object, count }), deleted)
+    return { ...createFinding(createOutcome('gone', { object, count }), deleted), start: last.number }
   }
 
-  const isByKubelet = deleted.every(({ revisions }) => getWriterId(revisions.at(-1)!) === 'kubelet')
   const isSole = listLastWrites(printer.recording)
     .flatMap(({ revisions }) => revisions)
     .every(({ key }) => key === first.key)

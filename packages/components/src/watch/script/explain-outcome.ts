@@ -10,6 +10,7 @@ import { describeConstancy } from './compare-object.ts'
 import { explainAlike, explainChanges } from './explain-changes.ts'
 import { createOutcome } from './explain-state.ts'
 import { groupBy } from './group-by.ts'
+import { isPodRevision } from './is-kind.ts'
 import { listHistories, listLastWrites } from './list-histories.ts'
 import { formatKind } from './name-objects.ts'
 import { joinSentences, selectFitting } from './sentences.ts'
@@ -26,7 +27,7 @@ const MAX_SENTENCES = 3
 const RANKS = [
   /\.(?:unschedulable|rejected|replica-failure)$/,
   /\.restarts$/,
-  /\.(?:counted|resized|rollout|same-name)$/,
+  /\.(?:counted|rollout|same-name)$/,
   /^reasons\./,
   /./,
 ]
@@ -104,6 +105,9 @@ export function explainOutcome(context: StepContext): Outcome | undefined {
     .filter(({ length }) => length > 0)
     .sort((a, b) => compareFindings(a[0]!, b[0]!))
   if (main.length === 0 && write.watchers.some(({ kind }) => changesKind(writes, kind))) return undefined
+
+  // Of the other kinds, pods say most.
+  others.sort((a, b) => Number(isPodRevision(b[0]!.revision)) - Number(isPodRevision(a[0]!.revision)))
 
   const siblings = histories.filter(({ after }) => after.kind === main[0]?.revision.object.kind)
   const previous = explainPreviousCommand(context, siblings)

@@ -22,9 +22,9 @@ const MAX_CONSTANT_COLUMNS = 2
 /** These are shown even if they don't change. */
 const RE_LEADING_COLUMN = /^(?:\w+ (?:STATUS|ENDPOINTS)|(?:Deployment|\w+Set) (?:READY|DESIRED)|Event REASON)$/
 /** These mostly change along with others, so they are shown only for an event that changes nothing else. */
-const RE_MINOR_COLUMN = /^(?:Pod READY|EndpointSlice READY|\w+ (?:CURRENT|AVAILABLE|DATA))$/
+const RE_MINOR_COLUMN = /^(?:Pod READY|EndpointSlice READY|\w+ (?:AVAILABLE|DATA))$/
 /** These would explain only a routine step. */
-const RE_ROUTINE_COLUMN = /^(?:Pod (?:IP|NOMINATED NODE)|EndpointSlice PORTS)$/
+const RE_ROUTINE_COLUMN = /^(?:Pod (?:IP|NOMINATED NODE)|EndpointSlice PORTS|\w+Set CURRENT)$/
 const RE_ROUTINE_PATH = /^metadata\.(?:finalizers|annotations|deletionGracePeriodSeconds)|^status\.observedGeneration/
 
 const isChangedBy = ({ hasChanged }: ObjectColumn, { object, previous = object }: Revision) =>

@@ -104,7 +104,8 @@ export function createPublicValues(input: WatchInput, recording: readonly Record
 
   function isField({ kind }: Unstructured, path: string, text: string): boolean {
     if (kind === 'Secret') return RE_PUBLIC_SECRET_PATH.test(path)
-    if (!hasFiles || PUBLIC_PATHS.some(pattern => pattern.test(path))) return true
+    // A custom resource can have a whole object at one of these paths.
+    if (!hasFiles || (PUBLIC_PATHS.some(pattern => pattern.test(path)) && !text.includes('{'))) return true
 
     return commands.some(words => words.includes(path.split('.').at(-1)!) && words.includes(text))
   }

@@ -30,7 +30,7 @@ const LENGTHS: readonly [key: RegExp, length: number][] = [
   [/\.(?:received|offline|scaled|started)$|outcomes\.status$/, 17],
   [/\.(?:completions|endpoints|kept|pods|readiness|rollout|unwatched|unready|hastened|converted|other-namespace)$/, 35],
   [/^reasons\.|\.(?:counted|same-name|replica-failure|restarted)$|writes\.(?:deleted|finalized|held|mixed)$/, 45],
-  [/\.(?:resized|terminating)$/, 55],
+  [/\.terminating$/, 55],
   [/outcomes\.(?:held|restarts|terminated)$/, 70],
 ]
 /** The parameters that a message quotes. The others choose its wording. */

@@ -6,6 +6,7 @@ import process from 'node:process'
 import { gunzipSync } from 'node:zlib'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { projectRoot } from '#base/paths'
+import { createMarkedWatch, MARKED_RESOURCES, RE_MARKER } from '../../../components/test/watch/marked-manifests.ts'
 import { compileArticle } from '../../src/deck/compile.ts'
 import { TMPDIR_VARIABLE } from '../../src/safe-write/temporary-folder.ts'
 import { buildSite } from '../../src/site/build-site.ts'
@@ -59,6 +60,16 @@ metadata: { name: unlisted-secret }
 stringData: { password: CANARY }
 `
 
+/** One for each kind, with its files in a folder of its own. */
+const MARKED_WATCHES = MARKED_RESOURCES.map(resource => {
+  const { files, ...props } = createMarkedWatch([resource])
+  const texts = Object.entries(files).map(([name, text]) => [`${resource}/${name}`, text])
+  const attributes = Object.entries({ ...props, files: texts.map(([path]) => `./${path}`) })
+
+  const tag = `<EtcdWatch ${attributes.map(([name, value]) => `:${name}='${JSON.stringify(value)}'`).join(' ')} />`
+  return { tag, texts }
+})
+
 const SLIDES = `<SchedulerDecision pod="${createPod('from-attribute')}" />
 
 ---
@@ -106,6 +117,10 @@ Text.
 
 <!-- slide: file a.slide.md -->
 
+## Marked
+
+<!-- slide: file marked.slide.md -->
+
 ## Config
 
 Text.
@@ -124,6 +139,7 @@ const FILES = {
   'pod.yaml': createPod('from-file'),
   'watched.yaml': WATCHED,
   'existing.yaml': EXISTING,
+  'marked.slide.md': MARKED_WATCHES.map(({ tag }) => tag).join('\n\n---\n\n'),
 }
 
 function locate(file: keyof typeof FILES, text: string): string {
@@ -139,7 +155,7 @@ function decode(text: string): string {
 }
 
 it('reports the line of each field, and builds a site without what scheduling doesn’t read', async () => {
-  const folder = createProject(FILES)
+  const folder = createProject({ ...FILES, ...Object.fromEntries(MARKED_WATCHES.flatMap(({ texts }) => texts)) })
   vi.stubEnv('PODIUM_QUIET', '1')
   // The build replaces this variable until it ends. After a timeout, later files must not inherit its folder.
   vi.stubEnv(TMPDIR_VARIABLE, tmpdir())
@@ -167,6 +183,8 @@ it('reports the line of each field, and builds a site without what scheduling do
   const search = (text: string) => texts.filter(([, content]) => content.includes(text)).map(([file]) => file)
 
   expect([...search('CANARY'), ...search(KEY)]).toEqual([])
+  expect(texts.filter(([, content]) => RE_MARKER.test(content)).map(([file]) => file)).toEqual([])
+  expect(search('Ingress public')).not.toEqual([])
   expect([...search('unlisted-pod'), ...search('unlisted-secret')]).toEqual([])
   expect(search('Cache of vault: db, +1')).not.toEqual([])
   for (const source of ['attribute', 'template', 'directive', 'config', 'file', 'watched-file'])

@@ -416,6 +416,9 @@ scene:
     outcomes:
       objects: '{count, number} {isPod, select, true {pod} other {object}}{count, plural, one {} other {s}}'
       counted: 'The controller counted {current} of {desired, plural, one {# pod} other {# pods}}, so it {action}.'
+      surplus: 'The controller counted {current, plural, one {# pod} other {# pods}} instead of {desired}, so it {action}.'
+      named: '{position, select, first {{capitalized}} other {{objects}}}'
+      recovered: '{object} went from {before} to Running.'
       acted: '{writer} {action}.'
       started: 'created {pods}{status, select, none {} Completed {, which {count, plural, one {has} other {have}} completed} other {, which {count, plural, one {is} other {are}} now {isFailure, select, true {in } other {}}{status}{node, select, none {} other { on {node}}}}}'
       replaced: created {pods} to replace {replaced}

@@ -12,6 +12,8 @@ import { HIDDEN, NONE } from './public-values.ts'
 /** A key below `scene.watch.outcomes`, and its parameters besides the objects. Objects with the same share a sentence. */
 export type Comparison = [key: string, params?: Phrase['params']]
 
+/** In characters: the values that a sentence quotes. */
+const MAX_VALUES_LENGTH = 44
 const POD_COUNT_HEADERS = ['READY', 'DESIRED']
 /** Their cells are lists, of which a sentence names what has come or gone. */
 const LIST_ITEMS: Readonly<Record<string, string | undefined>> = { LABELS: 'label', taints: 'taint' }
@@ -49,6 +51,8 @@ function compareStatus(printer: ObjectPrinter, history: ObjectHistory): Comparis
   if (!before) return undefined
 
   const isBack = String(initial !== undefined && printer.getCells(initial).STATUS === STATUS)
+  if (STATUS === 'Running' && ![STATUS, HIDDEN].includes(earlier.STATUS))
+    return ['recovered', { before: earlier.STATUS! }]
   if (hasEverChanged(history, ['STATUS'])) return ['status', { ...status, isBack }]
 
   const hasFlipped = after.kind === 'Pod' && isReady(before) !== isReady(after)
@@ -71,8 +75,11 @@ function describeCellChange(column: ObjectColumn, earlier: Unstructured, last: U
   const after = column.getCell(last)
 
   if (isEmpty(after)) return createOutcome('cell', { detail, change: 'removed' })
-  if (after === HIDDEN) return createOutcome('cell', { detail, change: 'hidden' })
-  if (isBrief || isEmpty(before) || before === HIDDEN) return createOutcome('cell', { detail, change: 'set', after })
+  if (after === HIDDEN || after.length > MAX_VALUES_LENGTH) return createOutcome('cell', { detail, change: 'hidden' })
+
+  const isLong = before.length + after.length > MAX_VALUES_LENGTH
+  if (isBrief || isLong || isEmpty(before) || before === HIDDEN)
+    return createOutcome('cell', { detail, change: 'set', after })
   return createOutcome('cell', { detail, change: 'changed', before, after })
 }
 

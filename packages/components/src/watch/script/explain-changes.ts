@@ -38,7 +38,7 @@ export function explainAlike(
     const [key, params] = items[0]!.comparison
     const group = items.map(({ history }) => history)
     const objects = group.map(({ after }) => after)
-    const object = nameObjects(printer, objects, { isFirst: key !== 'cells' })
+    const object = nameObjects(printer, objects, { position: key === 'cells' ? 'inner' : 'first' })
     return { phrase: createOutcome(key, { ...params, object, count: group.length }), group }
   })
 }
@@ -62,7 +62,7 @@ function explainBeyondCells(
   const conversion = received.findLast(revision =>
     listDeliveries(context, [revision]).some(({ events }) => events.some(({ isConverted }) => isConverted)),
   )
-  if (before && conversion)
+  if (conversion && (before || conversion === received.at(-1)))
     return { phrase: explainWatchers(context, [conversion], false)[0]!, revision: conversion, start }
 
   const phrase = explainEndpoints(printer, before, after)
@@ -90,5 +90,6 @@ export function explainChanges(context: StepContext, histories: readonly ObjectH
     })),
     ...explainLifecycle(context, others),
   ]
-  return groupBy(findings, ({ phrase }) => JSON.stringify(phrase)).map(group => group.at(-1)!)
+  const fitting = findings.filter(({ phrase }) => fitsCaption([phrase]))
+  return groupBy(fitting, ({ phrase }) => JSON.stringify(phrase)).map(group => group.at(-1)!)
 }

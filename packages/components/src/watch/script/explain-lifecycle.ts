@@ -8,7 +8,6 @@ import { isResize, startsTerminating } from './classify-revision.ts'
 import { countReplicas } from './count-replicas.ts'
 import { createOutcome, quoteStatus } from './explain-state.ts'
 import { groupBy } from './group-by.ts'
-import { isPodRevision } from './is-kind.ts'
 import { listLastWrites } from './list-histories.ts'
 import { getObjectId } from './name-objects.ts'
 import { nameObjects, nameWriter } from './sentences.ts'
@@ -70,10 +69,10 @@ function explainCount(
   const difference = first.type === 'ADDED' ? histories.length : -histories.length
   if (!count || count.desired !== count.current + difference) return undefined
 
-  const finding = createFinding(createOutcome('counted', { ...count, action }), histories)
+  const finding = createFinding(createOutcome(difference > 0 ? 'counted' : 'surplus', { ...count, action }), histories)
   const row = printer.recording
     .flatMap(({ revisions }) => revisions.filter(({ number }) => number < first.number))
-    .findLast(revision => isPodRevision(revision) || isResize(revision) || revision.request.client === 'kubectl')
+    .findLast(revision => revision.object.kind === 'Pod' || isResize(revision) || revision.request.client === 'kubectl')
   return { ...finding, revision: row ?? finding.revision }
 }
 
@@ -88,7 +87,7 @@ function explainCreation(context: StepContext, created: readonly ObjectHistory[]
   const first = created[0]!.revisions[0]!
   const status = quoteStatus(printer, objects[0]!)
   const node = (objects.length === 1 && objects[0]!.kind === 'Pod' && objects[0]!.spec?.nodeName) || 'none'
-  const params = { pods: nameObjects(printer, objects), type: 'ADDED', count: objects.length }
+  const params = { pods: nameObjects(printer, objects, { position: 'inner' }), type: 'ADDED', count: objects.length }
 
   const brief = createOutcome('started', { ...params, status: 'none' })
   if (!status) return { ...explainWriter(created, first, brief), revision: created.at(-1)!.received[0]! }
@@ -109,7 +108,7 @@ function explainDeletion(context: StepContext, deleted: readonly ObjectHistory[]
   // A finalizer has held it, so its row follows what happened meanwhile.
   const isLate = first !== last && last.object.kind !== 'Pod'
   if (!first || isLate || first.request.client === 'etcd') {
-    const object = nameObjects(printer, objects, { isFirst: true })
+    const object = nameObjects(printer, objects, { position: 'first' })
     return { ...createFinding(createOutcome('gone', { object, count }), deleted), start: last.number }
   }
 
@@ -117,7 +116,7 @@ function explainDeletion(context: StepContext, deleted: readonly ObjectHistory[]
     .flatMap(({ revisions }) => revisions)
     .every(({ key }) => key === first.key)
   const key = isByKubelet && isSole && first.request.client === 'kubectl' ? 'terminated' : 'deleted'
-  const action = createOutcome(key, { pods: nameObjects(printer, objects), count })
+  const action = createOutcome(key, { pods: nameObjects(printer, objects, { position: 'inner' }), count })
   return explainCount(context, deleted, first, action) ?? explainWriter(deleted, first, action)
 }
 
@@ -134,7 +133,7 @@ function explainReplacement(
 
   const first = created[0]!.revisions[0]!
   const isPod = first.object.kind === 'Pod'
-  const pods = nameObjects(printer, listObjects(created), { isBare: isPod })
+  const pods = nameObjects(printer, listObjects(created), { isBare: isPod, position: 'inner' })
   if (created.every(history => isRecreated(history, deleted)))
     return createFinding(
       createOutcome('same-name', { writer: nameWriter(first), pods, count, isPod: String(isPod) }),

@@ -10,7 +10,6 @@ import { describeConstancy } from './compare-object.ts'
 import { explainAlike, explainChanges } from './explain-changes.ts'
 import { createOutcome } from './explain-state.ts'
 import { groupBy } from './group-by.ts'
-import { isPodRevision } from './is-kind.ts'
 import { listHistories, listLastWrites } from './list-histories.ts'
 import { formatKind } from './name-objects.ts'
 import { joinSentences, selectFitting } from './sentences.ts'
@@ -27,7 +26,7 @@ const MAX_SENTENCES = 3
 const RANKS = [
   /\.(?:unschedulable|rejected|replica-failure)$/,
   /\.restarts$/,
-  /\.(?:counted|rollout|same-name)$/,
+  /\.(?:counted|surplus|rollout|same-name)$/,
   /^reasons\./,
   /./,
 ]
@@ -106,8 +105,9 @@ export function explainOutcome(context: StepContext): Outcome | undefined {
     .sort((a, b) => compareFindings(a[0]!, b[0]!))
   if (main.length === 0 && write.watchers.some(({ kind }) => changesKind(writes, kind))) return undefined
 
-  // Of the other kinds, pods say most.
-  others.sort((a, b) => Number(isPodRevision(b[0]!.revision)) - Number(isPodRevision(a[0]!.revision)))
+  // Of the other kinds, pods say most, and then what came first.
+  const getOrder = ({ revision, start }: Finding) => (revision.object.kind === 'Pod' ? 0 : start)
+  const otherFindings = others.map(findings => findings[0]!).sort((a, b) => getOrder(a) - getOrder(b))
 
   const siblings = histories.filter(({ after }) => after.kind === main[0]?.revision.object.kind)
   const previous = explainPreviousCommand(context, siblings)
@@ -115,12 +115,12 @@ export function explainOutcome(context: StepContext): Outcome | undefined {
     ...main.map(({ phrase }) => phrase),
     ...previous,
     ...explainIdleKinds(context, previous.length > 0),
-    ...others.map(findings => findings[0]!.phrase),
+    ...otherFindings.map(({ phrase }) => phrase),
     ...explainAlike(printer, siblings, describeConstancy).map(({ phrase }) => phrase),
   ]).slice(0, MAX_SENTENCES)
 
   // What has happened is told in its order, before what hasn't.
-  const findings = [main, ...others].flat().sort((a, b) => a.start - b.start)
+  const findings = [...main, ...otherFindings].sort((a, b) => a.start - b.start)
   const inOrder = new Set([...previous, ...findings.map(({ phrase }) => phrase), ...sentences])
   return {
     phrase: joinSentences([...inOrder].filter(phrase => sentences.includes(phrase))),

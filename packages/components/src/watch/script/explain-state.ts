@@ -87,7 +87,7 @@ export function explainEndpoints(
       endpoints.flatMap(({ pod }) => pod ?? []),
       { isBare: true, getName: printer.getName },
     )
-  const object = nameObjects(printer, [after], { isFirst: true })
+  const object = nameObjects(printer, [after], { position: 'first' })
   const { isReady } = changed[0]!
   if (changed === added && removed.length > 0 && removed.every(({ pod }) => pod))
     return createOutcome('endpoints', {

@@ -47,7 +47,10 @@ export function shortenFieldPath({ path }: ChangedField): string {
 /** An item of a list stands for its name. Kubernetes' own taints differ by their effect, and owners by their kind. */
 function nameItem(item: any): unknown {
   if (String(item?.key).startsWith(SYSTEM_TAINT_PREFIX)) return item.effect ?? item.key
-  return (item?.uid ? item.kind : (item?.name ?? item?.key)) ?? item
+  if (item?.uid) return item.kind ?? item
+
+  const name = item?.name ?? item?.key
+  return name && typeof item.value === 'string' ? `${name}=${item.value}` : (name ?? item)
 }
 
 function formatValue(value: unknown): string {

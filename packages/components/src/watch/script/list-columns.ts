@@ -25,7 +25,7 @@ const RE_LEADING_COLUMN = /^(?:\w+ (?:STATUS|ENDPOINTS)|(?:Deployment|\w+Set) (?
 const RE_MINOR_COLUMN = /^(?:Pod READY|EndpointSlice READY|\w+ (?:AVAILABLE|DATA))$/
 /** These would explain only a routine step. */
 const RE_ROUTINE_COLUMN = /^(?:Pod (?:IP|NOMINATED NODE)|EndpointSlice PORTS|\w+Set CURRENT)$/
-const RE_ROUTINE_PATH = /^metadata\.(?:finalizers|annotations|deletionGracePeriodSeconds)|^status\.observedGeneration/
+const RE_ROUTINE_PATH = /^metadata\.(?:finalizers|annotations|deletion)|^status\.observedGeneration/
 
 const isChangedBy = ({ hasChanged }: ObjectColumn, { object, previous = object }: Revision) =>
   hasChanged(previous, object)

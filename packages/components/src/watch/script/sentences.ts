@@ -9,8 +9,8 @@ import { formatKind } from './name-objects.ts'
 import { createPhrase, fitsInCaption } from './phrases.ts'
 
 interface NameOptions {
-  /** It starts a sentence. */
-  isFirst?: boolean
+  /** Where it is in a sentence that gives it an article or a capital. */
+  position?: 'first' | 'inner'
   /** The sentence already says that they are pods. */
   isBare?: boolean
   maxLength?: number
@@ -21,15 +21,19 @@ interface NameOptions {
 const MAX_LENGTH = { caption: 136, names: 36 }
 const MAX_NAMES = 3
 const DEFAULT_LENGTH = 25
+const RE_VOWEL = /^[AEIOU]/
 const WRITER_PREFIX = 'scene.writer.'
 
 /** The length of each message's own words, by the end of its key. */
 const LENGTHS: readonly [key: RegExp, length: number][] = [
-  [/^and$|\.(?:writer|acted)$/, 3],
+  [/^and$|\.(?:writer|acted|named)$/, 3],
   [/^same-object$|\.(?:objects|watchers|controller|cells?|stayed|created|bound|recorded)$|outcomes\.deleted$/, 11],
   [/\.(?:received|offline|scaled|started)$|outcomes\.status$/, 17],
   [/\.(?:completions|endpoints|kept|pods|readiness|rollout|unwatched|unready|hastened|converted|other-namespace)$/, 35],
-  [/^reasons\.|\.(?:counted|same-name|replica-failure|restarted)$|writes\.(?:deleted|finalized|held|mixed)$/, 45],
+  [
+    /^reasons\.|\.(?:counted|surplus|same-name|replica-failure|restarted)$|writes\.(?:deleted|finalized|held|mixed)$/,
+    45,
+  ],
   [/\.terminating$/, 55],
   [/outcomes\.(?:held|restarts|terminated)$/, 70],
 ]
@@ -80,26 +84,35 @@ export function nameWriter({ request }: Revision, writers = 1): Phrase {
 }
 
 /** `pod A`, `pods A and B`, or `5 pods` if the names are too long or private. */
-export function nameObjects(
-  printer: ObjectPrinter,
-  objects: readonly Unstructured[],
-  { isFirst, isBare, maxLength = MAX_LENGTH.names, getName = printer.getShortName }: NameOptions = {},
-): Text {
+export function nameObjects(printer: ObjectPrinter, objects: readonly Unstructured[], options: NameOptions = {}): Text {
+  const { position, isBare, maxLength = MAX_LENGTH.names, getName = printer.getShortName } = options
   const count = objects.length
   const first = objects[0]!
   const isOneKind = objects.every(({ kind }) => kind === first.kind)
   const resource = isOneKind ? resourceTypes.find(({ kind }) => kind === first.kind)?.resource : undefined
+
   const names = objects.flatMap(object => getName(object) ?? []).sort()
-  const capitalize = (text: string) =>
-    isFirst && !text.startsWith('node-') ? text[0]!.toUpperCase() + text.slice(1) : text
-
-  if (count === 1 && names[0] && !isBare && fitsInCaption(printer.getSubject(first)))
-    return capitalize(printer.getSubject(first))
-
   const isListed = new Set(names).size === count && count <= MAX_NAMES && names.join(', ').length <= maxLength
-  if (isListed && isBare) return joinNames(names)
+  const subject = count === 1 && names[0] ? printer.getSubject(first) : undefined
+  if (isListed && (isBare || subject === names[0])) return joinNames(names)
+
+  if (subject && !isBare && fitsInCaption(subject)) return addArticle([subject], position)
   if (!resource) return createPhrase('outcomes.objects', { count, isPod: 'false' })
   if (!isListed) return `${count} ${count === 1 ? formatKind(first) : resource}`
 
-  return joinNames(names.with(0, `${capitalize(resource)} ${names[0]}`))
+  return addArticle(names.with(0, `${resource} ${names[0]}`), position)
+}
+
+/** The first name starts with the kind. */
+function addArticle(names: readonly string[], position: NameOptions['position']): Text {
+  if (!position) return joinNames(names)
+
+  const first = names[0]!
+  return createPhrase('outcomes.named', {
+    position,
+    count: names.length,
+    isVowel: String(RE_VOWEL.test(first)),
+    objects: joinNames(names),
+    capitalized: joinNames(names.with(0, first.charAt(0).toUpperCase() + first.slice(1))),
+  })
 }

@@ -1,9 +1,9 @@
 /** Manifests of every kind that has a table printer, with a marker in each field that a watch may not publish. */
 
 /** Besides the word, there are a port, a quantity and addresses in the simulator's own networks. */
-export const RE_MARKER = /canary|Y2FuYXJ5|47771|\.77\.77/i
+export const RE_MARKER = /quokka|cXVva2th|47771|\.77\.77/i
 
-const WORD = 'canary'
+const WORD = 'quokka'
 const NUMBER = 47771
 
 const MARKED_DEFINITION = {

@@ -89,6 +89,6 @@ it('uses the printer columns of a custom resource', async () => {
   const patch = `kubectl patch backup public --type=merge -p '{"spec": {"target": "tape"}}'`
   const { headers, rows } = await print({ watchers, setup: [definition, backup], writes: [patch] })
 
-  expect(headers).toEqual(['STATUS', 'READY', 'CANARY'])
+  expect(headers).toEqual(['STATUS', 'READY', 'QUOKKA'])
   expect(rows.at(-1)).toBe('public | tape | tape | tape')
 })

@@ -34,7 +34,7 @@ it('shows the same cells if the manifest is in the command, which is published a
   const { watchers, files } = createMarkedWatch(['ingresses'])
   const frames = await publish({ watchers, writes: [`kubectl apply -f -\n${files['first.yaml']}`] })
 
-  expect(frames).toContain('canary1.example.com')
+  expect(frames).toContain('quokka1.example.com')
 })
 
 it('hides a state that the simulator doesn’t have, and an address outside its networks', async () => {
@@ -42,14 +42,14 @@ it('hides a state that the simulator doesn’t have, and an address outside its 
   const recording = await recordWrites(input)
   const { getCells } = createObjectPrinter(input, recording)
   const pod = recording[0]!.revisions.at(-1)!.object
-  const status = { ...pod.status, containerStatuses: [], reason: 'Canary', podIPs: [{ ip: '192.0.2.77' }] }
+  const status = { ...pod.status, containerStatuses: [], reason: 'Quokka', podIPs: [{ ip: '192.0.2.77' }] }
 
   expect(getCells(pod)).toMatchObject({ STATUS: 'Running', IP: expect.stringMatching(/^10\.244\./) })
   expect(getCells({ ...pod, status })).toMatchObject({ STATUS: '***', IP: '***' })
 })
 
 it('doesn’t name the extended resource that no node has', async () => {
-  const containers = [{ name: 'a', image: 'nginx', resources: { limits: { 'example.com/canary': 1 } } }]
+  const containers = [{ name: 'a', image: 'nginx', resources: { limits: { 'example.com/quokka': 1 } } }]
   const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'public' }, spec: { containers } }
   const files = { 'pod.yaml': JSON.stringify(pod) }
   const frames = await publish({ watchers: [{ name: 'audit' }], files, writes: ['kubectl apply -f pod.yaml'] })
@@ -61,10 +61,10 @@ it('doesn’t name the extended resource that no node has', async () => {
 it('has no value of a Secret, even without files', async () => {
   const frames = await publish({
     watchers: [{ name: 'vault', resource: 'secrets' }],
-    setup: ['kubectl create secret generic db --from-literal=password=canary'],
+    setup: ['kubectl create secret generic db --from-literal=password=quokka'],
     writes: [
-      `kubectl patch secret db -p '{"stringData": {"password": "canary2"}}'`,
-      `kubectl patch secret db -p '{"metadata": {"annotations": {"copy": "canary2"}}}'`,
+      `kubectl patch secret db -p '{"stringData": {"password": "quokka2"}}'`,
+      `kubectl patch secret db -p '{"metadata": {"annotations": {"copy": "quokka2"}}}'`,
     ],
   })
 

@@ -74,8 +74,8 @@ async function playToEnd(input: object) {
 it('shows the Ready pod for which the next one has waited', async () => {
   const { altText, caption } = await playToEnd(applyStatefulSet())
 
-  expect(altText).toMatch(/queue-0 Running.*\n.*queue-1 Pending/)
-  expect(caption).toMatch(/^The previous pod is Ready/)
+  expect(altText).toMatch(/MODIFIED queue-0, Running.*ADDED queue-1, Pending/)
+  expect(caption).toBe('The StatefulSet controller created pods queue-0 and queue-1, which are now Running.')
 })
 
 it('keeps the command’s revision in every step, on a slide and on a phone', async () => {
@@ -100,15 +100,15 @@ it('ends with the replica that fits nowhere, and the reason', async () => {
     writes: ['kubectl scale deployment a --replicas=5'],
   })
 
-  expect(altText).toContain('Unschedulable (Insufficient cpu)')
-  expect(caption).toMatch(/^No node fits pod [A-E]: “4 Insufficient cpu/)
+  expect(altText).toMatch(/MODIFIED [A-E], Pending, Unschedulable/)
+  expect(caption).toMatch(/No node fits pod [A-E]: “4 Insufficient cpu/)
   expect(problems).toEqual([])
 })
 
 it('says why the kubelet rejects a pod', async () => {
   const { altText, caption } = await playToEnd(apply(createPod('p', { os: { name: 'windows' } })))
 
-  expect(altText).toContain('pod p PodOSNotSupported')
+  expect(altText).toContain('MODIFIED p, PodOSNotSupported')
   expect(caption).toBe('The kubelet rejects pod p: “PodOSNotSupported”.')
 })
 
@@ -119,7 +119,7 @@ it('traces a replacement back to its node', async () => {
     writes: ['stop node-1', 'sleep 400'],
   })
 
-  expect(altText).toMatch(/stopped.*NoExecute.*Terminating.*pod E Pending.*pod E Running/s)
+  expect(altText).toMatch(/stop node-1.*NoExecute.*Terminating.*ADDED E, Pending.*MODIFIED E, Running/s)
 })
 
 it('keeps a creation rather than routine writes', async () => {
@@ -128,7 +128,7 @@ it('keeps a creation rather than routine writes', async () => {
     writes: ['kubectl create job hello --image=busybox -- echo hello', 'sleep 30'],
   })
 
-  expect(altText).toMatch(/pod A Pending.*pod A Completed.*hello Complete/s)
+  expect(altText).toMatch(/ADDED A, Pending.*MODIFIED A, Completed.*MODIFIED hello, Complete/s)
 })
 
 it('ends with the quota that blocks a replica', async () => {
@@ -138,18 +138,18 @@ it('ends with the quota that blocks a replica', async () => {
     writes: ['kubectl scale deployment web --replicas=3'],
   })
 
-  expect(altText).toContain('ReplicaFailure (exceeded quota)')
+  expect(altText).toContain('FailedCreate')
   expect(caption).toContain('exceeded quota')
 })
 
-it('names the trigger of an endpoint if pods aren’t watched', async () => {
+it('names the pod of a new endpoint if pods aren’t watched', async () => {
   const { caption } = await playToEnd({
     watchers: watch('endpointslices'),
     setup: [CREATE_WEB, 'kubectl expose deployment web --port=80'],
     writes: ['kubectl scale deployment web --replicas=2'],
   })
 
-  expect(caption).toMatch(/^The Service has a new Ready pod/)
+  expect(caption).toBe('EndpointSlice web now also lists B.')
 })
 
 it('has a long name in full', async () => {
@@ -159,7 +159,7 @@ it('has a long name in full', async () => {
     writes: [`kubectl run ${name} --image=nginx`],
   })
 
-  expect(altText).toContain(`pod ${name} Running`)
+  expect(altText).toContain(`MODIFIED ${name}, Running`)
   expect(caption).toContain(name)
 })
 
@@ -201,9 +201,10 @@ describe('a story that stalls', () => {
   })
 
   it('has neither if a real cluster would stall too', async () => {
-    const { altText, problems } = await playToEnd(applyStatefulSet({ storageClassName: '' }))
+    const { altText, caption, problems } = await playToEnd(applyStatefulSet({ storageClassName: '' }))
 
-    expect(altText).toMatch(/^kubectl.*Unschedulable \(unbound PVC\)/s)
+    expect(altText).toMatch(/^kubectl.*Unschedulable/s)
+    expect(caption).toContain('unbound immediate PersistentVolumeClaims')
     expect(problems).toEqual([])
   })
 })

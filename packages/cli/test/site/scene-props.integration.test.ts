@@ -186,7 +186,7 @@ it('reports the line of each field, and builds a site without what scheduling do
   expect(texts.filter(([, content]) => RE_MARKER.test(content)).map(([file]) => file)).toEqual([])
   expect(search('Ingress public')).not.toEqual([])
   expect([...search('unlisted-pod'), ...search('unlisted-secret')]).toEqual([])
-  expect(search('Cache of vault: db, +1')).not.toEqual([])
+  expect(search('listed 1 object')).not.toEqual([])
   for (const source of ['attribute', 'template', 'directive', 'config', 'file', 'watched-file'])
     expect(search(`from-${source}`), source).not.toEqual([])
   expect(search('from-watched-file')).toContain(join('site', 'read', 'index.html'))

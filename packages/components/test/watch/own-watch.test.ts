@@ -13,7 +13,7 @@ it('stores a removed label as a PUT, and says why one watcher gets DELETED', asy
   ])
 
   expect(await getWatchCaptions(OWN_WATCHES.label, 'en')).toEqual([
-    expect.stringMatching(/^kubectl changes metadata.labels.app of pod a. In etcd, revision \d+ is a PUT.$/),
+    expect.stringMatching(/^kubectl removes the label app from pod a. In etcd, revision \d+ is a PUT.$/),
     'frontend gets DELETED: pod a no longer matches the selector. audit gets MODIFIED: the object has changed.',
   ])
 })
@@ -25,14 +25,14 @@ it.each(['ReplicaSet controller', 'replicaset-controller', 'contrôleur de Repli
 
     expect(await playCards(input)).toEqual([
       'kubectl | pod A: Terminating | MODIFIED',
-      `[${name}] | pod B: Pending | ADDED`,
+      `[${name}] | pod B: created | ADDED`,
       'scheduler | pod B: on node-1 | MODIFIED',
-      'kubelet | pod A: stopped | MODIFIED',
+      'kubelet | pod A: Completed | MODIFIED',
       'kubelet | pod A: deleted | DELETED',
       'kubelet | pod B: Running | MODIFIED',
     ])
     expect(await getWatchCaptions(input, 'en')).toContain(
-      'There are too few pods, so the ReplicaSet controller creates pod B.',
+      `The ReplicaSet controller creates pod B. ${name} gets ADDED.`,
     )
   },
 )
@@ -90,7 +90,7 @@ describe('a command that is no write', () => {
     const cards = await playCards({ watchers: [{ name: 'scheduler' }], setup: ['stop scheduler'], writes })
 
     expect(cards.slice(0, 3)).toEqual([
-      'kubectl | pod a: Pending | offline',
+      'kubectl | pod a: created | offline',
       '- | $ start scheduler | -',
       '[scheduler] | pod a: on node-2 | MODIFIED',
     ])

@@ -51,7 +51,7 @@ it('starts with kubectl’s own write, and folds the repeats for other replicas'
   const cards = await playCards({ ...OWN_WATCHES.replicas, writes: OWN_WATCHES.replicas.writes.slice(0, 2) })
 
   expect(cards[0]).toBe('kubectl | Deployment shop: replicas: 1 → 3 | - | - | -')
-  expect(cards.at(-1)).toMatch(/^kubectl \| (?:pod [ABC]: label track=canary,? ){3}.* ADDED, ADDED, ADDED$/)
+  expect(cards.at(-1)).toMatch(/^kubectl \| pod [ABC], [ABC], [ABC]: label track=canary .* ADDED, ADDED, ADDED$/)
 })
 
 it('keeps a pod with a finalizer while kubectl waits, and deletes it with the finalizer', async () => {
@@ -90,7 +90,7 @@ it.each(['manifests/web.yaml', './manifests/web.yaml', 'manifests'])('applies th
     files,
     writes: [`kubectl apply -f ${path}`],
   })
-  expect(cards).toEqual(['kubectl | ConfigMap a: created, ConfigMap b: created | ADDED, ADDED'])
+  expect(cards).toEqual(['kubectl | ConfigMap a, b: created | ADDED, ADDED'])
 })
 
 it('watches a custom resource', async () => {
@@ -104,7 +104,7 @@ it('credits the API server with what a request makes it write elsewhere', async 
     setup: ['kubectl create quota q --hard=pods=1'],
     writes: ['kubectl run a --image=nginx'],
   })
-  expect(quota).toEqual(['API server | ResourceQuota q: used.pods: 1 | MODIFIED', 'kubectl | pod a: Pending | -'])
+  expect(quota).toEqual(['API server | ResourceQuota q: request: pods: 1/1 | MODIFIED', 'kubectl | pod a: created | -'])
 
   const backups = await playCards({
     ...BACKUP_WATCH,
@@ -119,7 +119,7 @@ it('shows that a rollout scales the old ReplicaSet down', async () => {
     setup: ['kubectl create deployment web --image=nginx:1.27', 'kubectl set image deployment/web nginx=nginx:1.28'],
     writes: ['kubectl rollout undo deployment/web'],
   })
-  expect(cards).toContainEqual(expect.stringContaining('old ReplicaSet: replicas: 1 → 0'))
+  expect(cards).toContainEqual(expect.stringContaining('ReplicaSet web v2: replicas: 1 → 0'))
 })
 
 it.each([
@@ -145,7 +145,7 @@ it('leaves out the Events of the cluster’s start', async () => {
     watchers: [{ name: 'all' }],
     writes: ['kubectl run a --image=nginx'],
   })
-  expect(cards.map(step => step.split(' | ')[0])).toEqual(['kubectl create', 'scheduler create', 'kubelet create'])
+  expect(cards.map(step => step.split(' | ')[0])).toEqual(['kubectl', 'scheduler', 'kubelet'])
 })
 
 it('names both watchers between which a binding moves a pod', async () => {
@@ -180,7 +180,7 @@ it('words a controller that has no name of its own', async () => {
     setup: ['kubectl run a --image=nginx'],
     writes: ['kubectl expose pod a --port=80'],
   }
-  expect((await getWatchCaptions(input, 'fr'))[1]).toContain('le contrôleur endpoint crée')
+  expect((await getWatchCaptions({ ...input, hasCaptions: true }, 'fr'))[1]).toContain('Le contrôleur endpoint crée')
 })
 
 it('gives no single resourceVersion for watchers that resume from different ones', async () => {
@@ -234,12 +234,11 @@ it.each([
   ['pods', 'kubectl run a --image=busybox -- false'],
 ])('watches %s', async (resource, command) => {
   const cards = await playCards({ resource, watchers: [{ name: 'all' }], writes: [command] })
-  const change = resource === 'pods' ? 'pending' : 'created'
-  expect(cards[0]!.toLowerCase()).toBe(`kubectl | ${resource.slice(0, -1)} a: ${change} | added`)
+  expect(cards[0]!.toLowerCase()).toBe(`kubectl | ${resource.slice(0, -1)} a: created | added`)
 })
 
 it.each([
-  ['kubectl delete pod -l app=web', 'pod C: deleted'],
+  ['kubectl delete pod -l app=web', 'pod C, B, A: deleted'],
   ['kubectl delete node node-1', 'DELETED'],
   ['kubectl create cronjob c --image=busybox --schedule="* * * * *" -- date', 'ADDED'],
 ])('waits for the effect of %s', async (command, events) => {

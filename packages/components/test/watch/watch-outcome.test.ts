@@ -30,7 +30,7 @@ const LAST_CAPTIONS: Record<Example, string> = {
   heal: 'The controller counted 2 of 3 pods, so it created D to replace A. Pods B and C stayed Running.',
   healUncounted: 'The ReplicaSet controller created D to replace A. Pods B and C stayed Running.',
   healSome: 'kubectl deleted pods A and solo. The ReplicaSet controller created pod B, which is now Running on node-2.',
-  scaleUp: 'The controller counted 3 of 5 pods, so it created pods D and E. Pods A, B and C stayed Running.',
+  scaleUp: 'The controller counted 3 of 5 pods, so it created pods D and E.',
   cascade: 'kubectl deleted Deployment web. The garbage collector deleted pods A, B and C.',
   sameName:
     'kubectl deleted pod web (dev), which stayed Terminating until the kubelet had stopped it. Pod web stayed Running.',

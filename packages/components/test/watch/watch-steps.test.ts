@@ -24,12 +24,12 @@ describe('a rolling update', () => {
 
   it('goes new up, new pod Ready, old down, old at 0', async () => {
     expect(await playRollout([SETS, PODS])).toEqual([
-      expect.stringContaining('kubectl changes Deployment tea.'),
-      expect.stringContaining('creates a new ReplicaSet with one replica.'),
-      expect.stringMatching(/reports that pod [A-Z] is Ready\./),
-      expect.stringContaining('scales the old ReplicaSet down to 2.'),
-      expect.stringContaining('scales the old ReplicaSet down to 1.'),
-      expect.stringContaining('The pod template changed, so D, E and F replaced A, B and C.'),
+      expect.stringContaining('kubectl changes the image field of Deployment tea.'),
+      expect.stringContaining('creates ReplicaSet tea v2.'),
+      expect.stringMatching(/reports that pod [A-Z] is Running\./),
+      expect.stringContaining('scales ReplicaSet tea v1 down to 2.'),
+      expect.stringContaining('scales ReplicaSet tea v1 down to 1.'),
+      expect.stringContaining('The rollout replaced A, B and C with D, E and F.'),
     ])
   })
 
@@ -42,11 +42,11 @@ describe('a rolling update', () => {
         .map(({ subject, details }) => ({ subject, change: details[0] })),
     ).toEqual([
       { subject: 'Deployment tea', change: 'image: nginx:1.28' },
-      { subject: 'new ReplicaSet', change: 'replicas: 1' },
-      { subject: 'new ReplicaSet', change: 'Ready: 0 → 1' },
-      { subject: 'old ReplicaSet', change: 'replicas: 2 → 1' },
-      { subject: 'new ReplicaSet', change: 'replicas: 1 → 2' },
-      { subject: 'old ReplicaSet', change: 'replicas: 1 → 0' },
+      { subject: 'ReplicaSet tea v2', change: 'created' },
+      { subject: 'ReplicaSet tea v2', change: 'ready: 0 → 1' },
+      { subject: 'ReplicaSet tea v1', change: 'replicas: 2 → 1' },
+      { subject: 'ReplicaSet tea v2', change: 'replicas: 1 → 2' },
+      { subject: 'ReplicaSet tea v1', change: 'replicas: 1 → 0' },
     ])
   })
 
@@ -55,7 +55,7 @@ describe('a rolling update', () => {
       { name: 'running', fieldSelector: 'status.phase=Running' },
       { name: 'events', resource: 'events' },
     ]
-    expect((await playRollout([SETS, PODS, ...others], replicas)).join()).toContain('scales the old ReplicaSet down')
+    expect((await playRollout([SETS, PODS, ...others], replicas)).join()).toContain('scales ReplicaSet tea v1 down')
   })
 
   describe.each([[[SETS]], [[SETS, PODS]]])('for the watchers %j', watchers => {
@@ -71,7 +71,7 @@ describe('a rolling update', () => {
         const setup = [createDeployment(replicas), `kubectl patch deployment tea -p '${patch}'`]
 
         expect((await playCards({ watchers, setup, writes: [SET_IMAGE] })).join()).toMatch(
-          /old ReplicaSet: replicas: \d → 0/,
+          /ReplicaSet tea v1: replicas: \d → 0/,
         )
       },
     )
@@ -122,18 +122,18 @@ it('lets only the API server delete from etcd', async () => {
 })
 
 it.each([
-  ['job a --image=busybox -- date', /reports Job a as Complete/],
-  [`cronjob a --image=busybox --schedule='* * * * *' -- date`, /reports Job a-\d+ as Complete/],
-  ['job a --image=busybox -- false', /reports pod [A-Z] as Failed/],
+  ['job a --image=busybox -- date', /Job a is now Complete/],
+  [`cronjob a --image=busybox --schedule='* * * * *' -- date`, /Job a-\d+ is now Complete/],
+  ['job a --image=busybox -- false', /reports that pod [A-Z] is in Error/],
 ])('shows the result of kubectl create %s', async (command, result) => {
   const input = { watchers: [{ name: 'jobs', resource: 'jobs' }, PODS], writes: [`kubectl create ${command}`] }
   expect((await getWatchCaptions(input, 'en')).join()).toMatch(result)
 })
 
 it.each([
-  ['endpointslices', 'kubectl scale deployment tea --replicas=3', 'Ready: 2 → 3'],
-  ['nodes', 'kubectl cordon node-1', 'taint NoSchedule'],
-  ['deployments', 'kubectl rollout restart deployment/tea', 'restartedAt'],
+  ['endpointslices', 'kubectl scale deployment tea --replicas=3', 'endpoints: A, B, C'],
+  ['nodes', 'kubectl cordon node-1', 'taints: NoSchedule'],
+  ['deployments', 'kubectl rollout restart deployment/tea', 'restartedAt: 15:00:32'],
 ])('shortens a long change to %s', async (resource, command, change) => {
   const setup = [createDeployment(2), 'kubectl expose deployment tea --port=80']
   expect((await playCards({ resource, watchers: [PODS], setup, writes: [command] })).join()).toContain(`: ${change} |`)

@@ -101,7 +101,7 @@ function explainDeletion(context: StepContext, deleted: readonly ObjectHistory[]
   const { printer } = context
   const objects = listObjects(deleted)
   const count = objects.length
-  const first = findDeletion(deleted[0]!)
+  const [first] = deleted.flatMap(history => findDeletion(history) ?? []).sort((a, b) => a.number - b.number)
   const last = deleted[0]!.revisions.at(-1)!
   const isByKubelet = deleted.every(({ revisions }) => getWriterId(revisions.at(-1)!) === 'kubelet')
 

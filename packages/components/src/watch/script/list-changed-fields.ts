@@ -21,6 +21,8 @@ const SYSTEM_TAINT_PREFIX = 'node.kubernetes.io/'
 const RE_PATH_START = /^.*\/|^.*\]\.|^.*\.annotations\.|^(?:spec\.template\.)?(?:metadata|spec)\.|^status\.|^…state\./
 const RE_CONDITION = /^conditions\[(.*)\]$/
 const RE_DOMAIN = /^.*\//
+/** These say more than a condition's status. */
+const TELLING_REASONS = ['Unschedulable', 'FailedCreate']
 const MAX_VALUE_LENGTH = 48
 
 /** The fields that say most come first. Only those of the first rank that has changed are listed. */
@@ -68,16 +70,18 @@ export function formatFieldValue(value: unknown): string | undefined {
 }
 
 /** Conditions are identified by their type, and only their status counts. */
-function compareConditions(before: Condition[], after: Condition[]): ChangedField[] {
-  const findStatus = (conditions: Condition[] = [], type: string) =>
-    [conditions].flat().find(condition => condition?.type === type)?.status
+function compareConditions(before: Condition[] | undefined, after: Condition[]): ChangedField[] {
+  const findCondition = (conditions: Condition[] | undefined, type: string) =>
+    [conditions].flat().find(condition => condition?.type === type)
 
-  return after
-    .filter(({ type, status }) => findStatus(before, type) !== status)
-    .map(({ type }) => ({
-      path: `status.conditions[${type}]`,
-      read: ({ status }) => findStatus(status?.conditions, type),
-    }))
+  const createField = ({ type }: Condition): ChangedField => ({
+    path: `status.conditions[${type}]`,
+    read(object) {
+      const { status, reason = '' } = findCondition(object.status?.conditions, type) ?? {}
+      return TELLING_REASONS.includes(reason) ? reason : status
+    },
+  })
+  return after.filter(({ type, status }) => findCondition(before, type)?.status !== status).map(createField)
 }
 
 function compareValues(before: any, after: any, field: ChangedField): ChangedField[] {

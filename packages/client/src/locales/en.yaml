@@ -346,8 +346,8 @@ scene:
       changed: '{writer} {writers, plural, one {changes} other {change}} {hasDetail, select, true {the {detail} field of } other {}}{object}.'
       labelled: '{writer} sets the label {detail} on {object}.'
       unlabelled: '{writer} removes the label {detail} from {object}.'
-      reported: '{writer} {writers, plural, one {reports} other {report}} that {object} {objects, plural, one {is} other {are}} {isFailure, select, true {in } other {}}{status}.'
-      restarted: '{writer} {writers, plural, one {reports} other {report}} that {object} {objects, plural, one {is} other {are}} {isFailure, select, true {in } other {}}{status}, after {restarts, plural, one {one restart} other {# restarts}}.'
+      reported: '{writer} {writers, plural, one {reports} other {report}} that {object} {objects, plural, one {is} other {are}} {isNoun, select, true {in } other {}}{status}.'
+      restarted: '{writer} {writers, plural, one {reports} other {report}} that {object} {objects, plural, one {is} other {are}} {isNoun, select, true {in } other {}}{status}, after {restarts, plural, one {one restart} other {# restarts}}.'
       column: '{writer} {writers, plural, one {updates} other {update}} {object}: {detail} is now {after}.'
       recorded: '{writer} {writers, plural, one {records} other {record}} {objects, plural, one {the Event} other {the Events}} {detail}.'
       hastened: '{writer} {writers, plural, one {ends} other {end}} the grace period of {object}.'
@@ -420,7 +420,7 @@ scene:
       named: '{position, select, first {{capitalized}} other {{objects}}}'
       recovered: '{object} went from {before} to Running.'
       acted: '{writer} {action}.'
-      started: 'created {pods}{status, select, none {} Completed {, which {count, plural, one {has} other {have}} completed} other {, which {count, plural, one {is} other {are}} now {isFailure, select, true {in } other {}}{status}{node, select, none {} other { on {node}}}}}'
+      started: 'created {pods}{status, select, none {} Completed {, which {count, plural, one {has} other {have}} completed} other {, which {count, plural, one {is} other {are}} now {isNoun, select, true {in } other {}}{status}{node, select, none {} other { on {node}}}}}'
       replaced: created {pods} to replace {replaced}
       deleted: deleted {pods}
       terminated: 'deleted {pods}, which stayed Terminating until the kubelet had stopped {count, plural, one {it} other {them}}'
@@ -430,15 +430,15 @@ scene:
       rollout: 'The {verb, select, restart {restart} undo {rollback} other {rollout}} replaced {replaced} with {isListed, select, true {{pods}} other {new ones}}.'
       restarts: '{object} {count, plural, one {is still the same pod: the kubelet has restarted its {containers, plural, one {container} other {containers}}} other {are still the same pods: in each, the kubelet has restarted containers}} {restarts, plural, one {once} =2 {twice} other {# times}}.'
       completions: '{object} {count, plural, one {is} other {are}} {status, select, Running {still} other {now}} {status}, {count, plural, one {} other {each }}with {after} completions.'
-      status: '{object} {count, plural, one {is} other {are}} {isBack, select, true {{isFailure, select, true {in } other {}}{status} again} other {now {isFailure, select, true {in } other {}}{status}}}.'
-      readiness: '{object} {count, plural, one {is} other {are}} {isReady, select, true {now Ready} other {still {isFailure, select, true {in } other {}}{status}, but no longer Ready}}.'
+      status: '{object} {count, plural, one {is} other {are}} {isBack, select, true {{isNoun, select, true {in } other {}}{status} again} other {now {isNoun, select, true {in } other {}}{status}}}.'
+      readiness: '{object} {count, plural, one {is} other {are}} {isReady, select, true {now Ready} other {still {isNoun, select, true {in } other {}}{status}, but no longer Ready}}.'
       pods: '{object} {isBack, select, true {{count, plural, one {is} other {are}} back to} other {now {count, plural, one {has} other {have}}}} {desired, plural, =0 {0 pods} one {{ready} of # pod ready} other {{ready} of # pods ready}}.'
       cells: 'In {object}, {detail}.'
       cell: '{detail} {change, select, removed {is gone} set {is now {after}} changed {went from {before} to {after}} other {has changed}}'
       items: '{object} {isAdded, select, true {now} other {no longer}} {count, plural, one {has} other {have}} the {item}{items, plural, one {} other {s}} {detail}.'
       endpoints: '{object} {change, select, replaced {now lists {pods} instead of {replaced}} removed {no longer lists {pods}} added {now also lists {pods}} ready {now marks {pods} as ready} unready {now marks {pods} as not ready} other {now lists {pods}}}.'
       kept: '{object} kept {count, plural, one {its} other {their}} {ready, plural, one {pod} other {# pods}} throughout.'
-      stayed: '{object} stayed {isFailure, select, true {in } other {}}{status}.'
+      stayed: '{object} stayed {isNoun, select, true {in } other {}}{status}.'
       unchanged: No {kind} changed.
       untouched: 'The {verb, select, patch {patch} label {label} annotate {annotation} cordon {cordon} taint {taint} last {last command} other {previous command}} changed no {kind}.'
     unwatched: These watches are only for {resources}.

@@ -63,7 +63,7 @@ function explainBeyondCells(
     listDeliveries(context, [revision]).some(({ events }) => events.some(({ isConverted }) => isConverted)),
   )
   if (conversion && (before || conversion === received.at(-1)))
-    return { phrase: explainWatchers(context, [conversion], false)[0]!, revision: conversion, start }
+    return { phrase: explainWatchers(context, [conversion], false)[0]!, revision: conversion, start: conversion.number }
 
   const phrase = explainEndpoints(printer, before, after)
   return phrase && { phrase, revision: findLastChange(history), start }
@@ -77,9 +77,14 @@ export function explainChanges(context: StepContext, histories: readonly ObjectH
   const special = new Map(living.map(history => [history, explainBeyondCells(context, history, living)]))
   const ordinary = living.filter(history => !special.get(history) && !isRecreated(history, changed))
   const compared = explainAlike(context.printer, ordinary, compareObject)
-  const others = changed.filter(
-    history => !special.get(history) && !compared.some(({ group }) => group.includes(history)),
-  )
+
+  // A selector's event doesn't say that its object is new.
+  const isTold = (history: ObjectHistory) => {
+    const key = special.get(history)?.phrase.key
+    if (key) return history.before !== undefined || !key.startsWith('reasons.')
+    return compared.some(({ group }) => group.includes(history))
+  }
+  const others = changed.filter(history => !isTold(history))
 
   const findings = [
     ...[...special.values()].flatMap(finding => finding ?? []),

@@ -13,7 +13,8 @@ import { nameObjects } from './sentences.ts'
 const RE_OMITTED = /^0\/\d+ nodes are available: |\.(?: .*)?$| "[^"]*"/g
 /** Any other resource has its name from a manifest. */
 const RE_EXTENDED_RESOURCE = /(?<=Insufficient )(?!(?:cpu|memory|ephemeral-storage)(?:,|$))[^,]+/g
-const RE_FAILURE_STATUS = /Err|BackOff$/
+/** These are no adjectives. */
+const RE_PHASE_NOUN = /Err|BackOff$|Creating|Init/
 
 export const createOutcome = (key: string, params?: Phrase['params']) => createPhrase(`outcomes.${key}`, params)
 
@@ -22,7 +23,7 @@ export function quoteStatus(printer: ObjectPrinter, object: Unstructured): Phras
   const { STATUS: status } = printer.getCells(object)
   if (!status || status === HIDDEN) return undefined
 
-  return { status: status.replace(',', ', '), isFailure: String(RE_FAILURE_STATUS.test(status)) }
+  return { status: status.replace(',', ', '), isNoun: String(RE_PHASE_NOUN.test(status)) }
 }
 
 /** Reads `0/5 nodes are available: 1 node(s) had untolerated taint(s), 4 Insufficient cpu.`, the most nodes first. */

@@ -452,6 +452,9 @@ scene:
     error: kubectl reports an error
     repeats: 'That happens {count, plural, one {once more} =2 {twice more} other {# more times}}.'
     counted: '{subject} {count, plural, one {gets} other {get}} {counts}{hasOthers, select, true {, for {object}} other {}}.'
+    on-node: '{program} on {node}'
+    removed: '{path} removed'
+    change: '{outcome, select, created {create {object}} deleted {delete {object}} terminating {delete {object}} held {delete {object}} finalized {remove the last finalizer} ready {{object}: Ready} status {{object} · status} other {{object}}}'
   timeline:
     listed: listed
     empty-list: nothing

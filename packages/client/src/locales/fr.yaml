@@ -448,6 +448,9 @@ scene:
     error: kubectl signale une erreur
     repeats: 'Cela se répète {count, plural, one {une} =2 {deux} other {#}} fois.'
     counted: '{subject} {count, plural, one {reçoit} other {reçoivent}} {counts}{hasOthers, select, true {, pour {object}} other {}}.'
+    on-node: '{program} de {node}'
+    removed: '{path} retiré'
+    change: '{outcome, select, created {crée {object}} deleted {supprime {object}} terminating {supprime {object}} held {supprime {object}} finalized {retire le dernier finalizer} ready {{object} : Ready} status {{object} · status} other {{object}}}'
   timeline:
     listed: listé
     empty-list: rien

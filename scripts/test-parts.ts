@@ -12,7 +12,7 @@ export const TEST_PARTS: Record<string, string[]> = {
     'packages/cli/test/deck/downloads.',
     'packages/cli/test/deck/merge-hiding.',
     'packages/cli/test/reading-view/outline-reading.',
-    'packages/cli/test/site/scene-props.',
+    'tests/cli/scene-props.',
     'packages/cli/test/outline/',
     'packages/compiler/test/author-font.',
     'packages/compiler/test/code-files.',

@@ -6,11 +6,15 @@ import process from 'node:process'
 import { gunzipSync } from 'node:zlib'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { projectRoot } from '#base/paths'
-import { createMarkedWatch, MARKED_RESOURCES, RE_MARKER } from '../../../components/test/watch/marked-manifests.ts'
-import { compileArticle } from '../../src/deck/compile.ts'
-import { TMPDIR_VARIABLE } from '../../src/safe-write/temporary-folder.ts'
-import { buildSite } from '../../src/site/build-site.ts'
-import { createProject } from '../run-podium.ts'
+import { compileArticle } from '../../packages/cli/src/deck/compile.ts'
+import { TMPDIR_VARIABLE } from '../../packages/cli/src/safe-write/temporary-folder.ts'
+import { buildSite } from '../../packages/cli/src/site/build-site.ts'
+import { createProject } from '../../packages/cli/test/run-podium.ts'
+import {
+  createMarkedWatch,
+  MARKED_RESOURCES,
+  RE_MARKER,
+} from '../../packages/components/test/watch/marked-manifests.ts'
 
 const KEY = `ghp_${'a1B2'.repeat(9)}`
 

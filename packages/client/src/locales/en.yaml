@@ -466,7 +466,7 @@ scene:
     silence: 'no event after {isListed, select, true {“{first}”{count, plural, one {} other { or “{last}”}}} other {{count, number} commands}}'
     offline: offline
     stopped: stopped
-    missed: '{count, plural, =0 {has missed nothing} one {misses revision {list}} other {misses {isListed, select, true {revisions {list}} other {{count, number} revisions}}}}'
+    missed: '{count, plural, =0 {no connection} one {misses revision {list}} other {misses {isListed, select, true {revisions {list}} other {{count, number} revisions}}}}'
     opened: opened
     resumed: resumed
     after: after revision {revision}

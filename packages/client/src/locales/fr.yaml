@@ -462,7 +462,7 @@ scene:
     silence: 'aucun événement après {isListed, select, true {« {first} »{count, plural, one {} other { ni « {last} »}}} other {{count, number} commandes}}'
     offline: hors ligne
     stopped: arrêté
-    missed: '{count, plural, =0 {n’a rien manqué} one {manque la révision {list}} other {manque {isListed, select, true {les révisions {list}} other {{count, number} révisions}}}}'
+    missed: '{count, plural, =0 {aucune connexion} one {manque la révision {list}} other {manque {isListed, select, true {les révisions {list}} other {{count, number} révisions}}}}'
     opened: ouvert
     resumed: reprend
     after: après la révision {revision}

@@ -30,8 +30,8 @@ describe('the opening list', () => {
   it('is in the first step, with the objects that exist', async () => {
     const [first, second, ...others] = (await listCharts(input)).map(({ panels }) => formatRows(panels[0]!).join('; '))
 
-    expect(first).toMatch(/^listed kube-root-ca.crt.*old.*; no events$/)
-    expect(second).toMatch(/^listed kube-root-ca.crt.*old.*; > ADDED new/)
+    expect(first).toMatch(/^… 1 more; listed old.*; no events$/)
+    expect(second).toMatch(/^… 1 more; listed old.*; > ADDED new/)
     expect(others).toEqual([])
   })
 
@@ -133,7 +133,7 @@ describe('a restart of the API server', () => {
     const { altText, caption } = (await drawSteps(outage)).at(-1)!
 
     expect((await playCards(outage))[0]).toContain('refused | offline')
-    expect(altText).toContain('offline has missed nothing. resumed')
+    expect(altText).toContain('offline no connection. resumed')
     expect(caption).toMatch(/^audit resumes from resourceVersion \d+\./)
   })
 

@@ -44,7 +44,7 @@ export interface WatchRow extends WatchItem {
   note?: Text
   /** The note has a line of its own. */
   isNoteBelow?: boolean
-  /** Rows before it are left out, which the panel's `fold` counts. */
+  /** Rows before it are left out, and are counted elsewhere in the panel. */
   followsGap?: boolean
 }
 
@@ -61,7 +61,7 @@ export interface WatchPanel {
   titleLines: number
   rowLines: number
   rows: readonly WatchRow[]
-  /** Counts rows that are left out, beside the headers or else in the title. */
+  /** Counts the rows that are left out, in the title, if the panel has no line for that. */
   fold?: Text
   isOffline?: boolean
 }

@@ -60,7 +60,7 @@ function fitFold({ name, watches, fold }: Panel, width: number, isTall: boolean)
   return fits ? fold : fold?.replace(RE_TRAILING_WORDS, '')
 }
 
-/** The watches are at the right, or below the name. Without headers, the count of folded rows is there too. */
+/** The watches are at the right, or below the name. A small panel also counts its folded rows there. */
 function drawTitle(canvas: ChartCanvas, panel: Panel, layout: PanelLayout): Shape[] {
   const { box, titleHeight } = layout
   const fill = getColour(panel.program ?? 'kubectl', 'on')
@@ -68,7 +68,7 @@ function drawTitle(canvas: ChartCanvas, panel: Panel, layout: PanelLayout): Shap
   const baseline = getBaseline({ ...box, h: TITLE_HEIGHT })
   const isTall = titleHeight > TITLE_HEIGHT
 
-  const fold = showsHeaders(panel, layout) ? undefined : fitFold(panel, box.w - 2 * INDENT, isTall)
+  const fold = fitFold(panel, box.w - 2 * INDENT, isTall)
   const foldWidth = fold ? measureLabel(fold, TEXT_STYLE) + COLUMN_GAP : 0
   const width = box.w - 2 * INDENT - foldWidth
   const fullWatches = canvas.t('watch', { subject: panel.watches })
@@ -93,14 +93,12 @@ function drawTitle(canvas: ChartCanvas, panel: Panel, layout: PanelLayout): Shap
   return [...shapes, createLabel(box.x + box.w - INDENT, baseline, watches, style)]
 }
 
-function drawHeaders({ headers, fold }: Panel, line: Box, { columns }: PanelLayout['table']): Shape[] {
+function drawHeaders({ headers }: Panel, line: Box, { columns }: PanelLayout['table']): Shape[] {
   const baseline = getBaseline(line)
-  const shapes = headers.map((header, index) => {
+  return headers.map((header, index) => {
     const { x, w } = columns[index]!
     return createLabel(line.x + x, baseline, header, { ...HEADER_STYLE, fill: soft, maxWidth: w })
   })
-
-  return fold ? [createLabel(line.x + INDENT, baseline, fold, { ...TEXT_STYLE, fill: soft }), ...shapes] : shapes
 }
 
 /** A changed cell is marked, most strongly in the row that the caption is about. */
@@ -115,7 +113,7 @@ function drawCell(text: string, cell: Box, style: LabelStyle, isChanged = false,
   const mark = createBox(cell.x - MARK.padding, cell.y + (cell.h - height) / 2, width, height)
   const drawMarked = (fill: string, textFill: string, opacity?: number) => [
     fillBox(mark, { r: 5, fill, opacity }),
-    drawText({ fill: textFill }),
+    drawText({ fill: textFill, weight: measureLabel(text, style) > cell.w ? 500 : style.weight }),
   ]
 
   if (isFailure)
@@ -123,19 +121,19 @@ function drawCell(text: string, cell: Box, style: LabelStyle, isChanged = false,
   return isHighlighted ? drawMarked(HIGHLIGHT.fill, HIGHLIGHT.text) : drawMarked(HIGHLIGHT.fill, ink, MARK.opacity)
 }
 
-/** `right` is where a note beside the row starts. That note, or a list's long names, replace the cells that they would cover. */
+/** `right` is where a note beside the row starts. It replaces the cells that it would cover. */
 function drawObject({ row, firstLine }: RowLayout, panel: Panel, layout: PanelLayout, right: number): Shape[] {
   const { box, table, lineHeight } = layout
   const [name, ...columns] = table.columns.map(({ x, w }) => ({ ...firstLine, x: box.x + x, w }))
   const style = { ...table.style, fill: row.kind === 'list' && !row.isHighlighted ? soft : ink }
   const nameStyle = { ...style, maxWidth: Math.min(row.kind === 'list' ? Infinity : name!.w, right - name!.x) }
-  const nameEnd = table.isStacked ? 0 : name!.x + Math.min(measureLabel(row.text, style), nameStyle.maxWidth)
+  // A list's long names take the place of its cells.
+  const spansRow = row.kind === 'list' && !table.isStacked && measureLabel(row.text, style) > name!.w + 1
 
   const cells = row.cells.flatMap((cell, index) => {
     const text = formatCell(cell, showsHeaders(panel, layout))
     const column = { ...columns[index]!, y: firstLine.y + (table.isStacked ? lineHeight : 0) }
-    const isCovered =
-      column.x < nameEnd + MARK.padding || column.x + Math.min(measureLabel(text, style), column.w) > right + 1
+    const isCovered = spansRow || column.x + Math.min(measureLabel(text, style), column.w) > right + 1
     return text && !isCovered ? drawCell(text, column, style, cell.isChanged, row.isHighlighted) : []
   })
   return [createLabel(name!.x, getBaseline(firstLine, style.size), row.text, nameStyle), ...cells]

@@ -6,6 +6,7 @@ import type { TableLayout } from './table-layout.ts'
 import { sum } from '#compiler/sum'
 import { createBox } from '#scenes/charts'
 import { VIEW_SIZE } from '#scenes/size'
+import { countLines as countTextLines } from '../picture/text.ts'
 import { measureCardsHeight, measureCardWidth } from './draw-etcd.ts'
 import {
   BANNER_HEIGHT,
@@ -17,7 +18,7 @@ import {
   MIN_ROW_HEIGHT,
   PANEL_PADDING,
 } from './sizes.ts'
-import { countPhoneLines, layOutTable, measureTable } from './table-layout.ts'
+import { chooseStyle, countPhoneLines, INDENT, layOutTable, measureTable } from './table-layout.ts'
 
 export type PanelsChart = Localized<WatchPanelsChart>
 export type Panel = PanelsChart['panels'][number]
@@ -45,15 +46,18 @@ const API = { w: 76, absentWidth: 30, gap: 10 }
 const PHONE = { gutter: 24, apiHeight: 30, gap: 16, lineHeight: 26, bannerLines: 3 }
 const MAX_ROW_HEIGHT = 34
 /** A panel with taller lines has larger type. */
-const LARGE_ROW_HEIGHT = 26
+const LARGE_ROW_HEIGHT = 25
 
 const countLines = ({ headers, rowLines }: Panel) => rowLines + Math.min(headers.length, 1)
 const listVersions = (charts: readonly PanelsChart[], index: number) => charts.map(({ panels }) => panels[index]!)
 
+const listAllVersions = (charts: readonly PanelsChart[]) =>
+  charts[0]!.panels.map((_, index) => listVersions(charts, index))
+
 /** etcd gets the width that its cards need, unless the tables need it more. */
 function measureEtcdWidth(charts: readonly PanelsChart[], available: number): number {
   const cards = Math.max(ETCD_WIDTH.min, ...charts.flatMap(chart => chart.cards.map(measureCardWidth)))
-  const tables = charts[0]!.panels.map((_, index) => measureTable(listVersions(charts, index)))
+  const tables = listAllVersions(charts).map(measureTable)
   const getRest = (width: 'preferred' | 'min') => available - Math.max(...tables.map(table => table[width]))
   const narrowest = Math.min(Math.max(getRest('min') - 1, ETCD_WIDTH.min), ETCD_WIDTH.preferred)
 
@@ -67,11 +71,13 @@ function stackPanels(charts: readonly PanelsChart[], area: Box): PanelLayout[] {
   const lineHeight = Math.min(Math.max((area.h - frames) / lines, MIN_ROW_HEIGHT), MAX_ROW_HEIGHT)
   const extra = (area.h - frames - lines * lineHeight) / panels.length
 
+  const style = chooseStyle(listAllVersions(charts), area.w, lineHeight >= LARGE_ROW_HEIGHT)
+
   let y = area.y
   return panels.map((panel, index) => {
     const titleHeight = measureTitle(panel.titleLines)
     const box = createBox(area.x, y, area.w, titleHeight + 2 * PANEL_PADDING + countLines(panel) * lineHeight + extra)
-    const table = layOutTable(listVersions(charts, index), area.w, { isLarge: lineHeight >= LARGE_ROW_HEIGHT })
+    const table = layOutTable(listVersions(charts, index), area.w, style)
 
     y += box.h + GAP
     return { box, titleHeight, lineHeight, table }
@@ -114,12 +120,14 @@ function layOutPhone(charts: readonly PanelsChart[], width: number): PanelsLayou
   )
   const api = createBox(MARGIN, etcd.y + etcd.h + gap, width - 2 * MARGIN, apiServer ? PHONE.apiHeight : 0)
 
+  const style = chooseStyle(listAllVersions(charts), innerWidth)
+
   let y = api.y + (apiServer ? api.h + gap : 0)
   const layouts = panels.map((_, index) => {
     const versions = listVersions(charts, index)
-    const table = layOutTable(versions, innerWidth, { isPhone: true })
+    const table = layOutTable(versions, innerWidth, style, true)
     const lines = Math.max(...versions.map(panel => countPhoneLines(panel, table)))
-    const titleHeight = measureTitle(panels[index]!.titleLines + 1)
+    const titleHeight = measureTitle(1 + countTextLines(panels[index]!.watches, innerWidth - 2 * INDENT))
     const box = createBox(gutter, y, innerWidth, titleHeight + 2 * PANEL_PADDING + lines * lineHeight)
 
     y += box.h + 2 * GAP

@@ -38,11 +38,8 @@ export function formatCell({ text, unit }: Row['cells'][number], hasHeaders: boo
 }
 
 function measureLabels(versions: readonly Panel[]): number {
-  const labels = versions.flatMap(({ rows, headers, fold = '' }) => [
-    headers.length > 0 ? fold : '',
-    ...rows.flatMap(({ kind, label }) => (kind === 'fold' ? [] : label)),
-  ])
-  return Math.max(...labels.map(label => measureLabel(label, LABEL_STYLE)))
+  const rows = versions.flatMap(panel => panel.rows.filter(({ kind }) => kind !== 'fold'))
+  return Math.max(0, ...rows.map(({ label }) => measureLabel(label, LABEL_STYLE)))
 }
 
 function measureColumns(versions: readonly Panel[], style: LabelStyle, headers = versions[0]!.headers): number[] {
@@ -88,15 +85,25 @@ function placeColumns(needed: readonly number[], left: number, room: number): Ta
   return widths.map((w, index) => ({ x: left + (index + 1) * gap + sum(widths.slice(0, index)), w }))
 }
 
+function fitsTable(versions: readonly Panel[], width: number, style: LabelStyle): boolean {
+  return 2 * INDENT + measureLabels(versions) + measureWithGaps(measureColumns(versions, style)) <= width
+}
+
+/** All panels have the same type. `panels` has each panel's versions. */
+export function chooseStyle(panels: readonly (readonly Panel[])[], width: number, isLarge = false): LabelStyle {
+  const styles = STYLES.slice(isLarge ? 0 : 1)
+  return styles.find(style => panels.every(versions => fitsTable(versions, width, style))) ?? styles.at(-1)!
+}
+
 export function layOutTable(
   versions: readonly Panel[],
   width: number,
-  { isLarge = false, isPhone = false },
+  style: LabelStyle,
+  isPhone = false,
 ): TableLayout {
   const left = INDENT + measureLabels(versions)
   const room = width - INDENT - left
-  const fitting = STYLES.slice(isLarge ? 0 : 1).find(style => measureWithGaps(measureColumns(versions, style)) <= room)
-  const style = fitting ?? STYLES.at(-1)!
+  const fitting = fitsTable(versions, width, style)
   const table = { width, style, isPhone }
   if (fitting || !isPhone)
     return {

@@ -31,11 +31,15 @@ export interface WatchTable {
 }
 
 /** In characters: the names that share a row, beside cells and without them, and all of a row's texts. */
-const LENGTH = { names: 14, namesAlone: 36, row: 48, column: 24, gap: 2, count: 8 }
+const LENGTH = { names: 10, namesAlone: 36, row: 48, column: 24, gap: 2, count: 8 }
 const MIN_COLUMNS = 2
 const MAX_GONE_NAMES = 3
+/** In lists and events. A longer story leaves out that a pod's containers are being created. */
+const MAX_SHORT_STORY = 7
 /** A longer list leaves out the nodes, so that its pods can share rows. */
 const MAX_PODS_WITH_NODES = 2
+/** Every cluster has these. */
+const RE_SYSTEM_NAME = /^(?:kube-.*|kubernetes|default)$/
 const RE_NUMBER = /^\d+(?:\/\d+)?$/
 
 /** Adds what tells an object from the others in its panel. */
@@ -80,6 +84,14 @@ function getCacheBefore({ watch }: WatchTable, response: WatchResponse): ObjectC
   return replayResponses(watch.kind, watch.responses.slice(0, watch.responses.indexOf(response)))
 }
 
+function rankChange({ watch }: WatchTable, cells: readonly WatchCell[]): number {
+  const changed = cells.filter(({ isChanged }) => isChanged).map(({ text }) => text)
+  if (changed.includes('Terminating')) return PRIORITY.outcome
+
+  const isTransient = watch.responses.length > MAX_SHORT_STORY && changed.includes('ContainerCreating')
+  return changed.length > 0 && !isTransient ? PRIORITY.change : PRIORITY.routine
+}
+
 /** A selector gives an event another type than its `revision` has, when the object starts or stops matching. */
 export function describeEvent(table: WatchTable, response: WatchResponse, step: number, revision?: Revision): StoryRow {
   const { type, objects } = response
@@ -92,12 +104,11 @@ export function describeEvent(table: WatchTable, response: WatchResponse, step: 
     ...listCells(table, object, type === 'ADDED' && isConverted ? revision.previous : known),
     ...createCountCells(table, response.revision),
   ]
-  const changePriority = cells.some(({ isChanged }) => isChanged) ? PRIORITY.change : PRIORITY.routine
 
   return {
     kind: 'event',
     step,
-    priority: type === 'MODIFIED' ? changePriority : PRIORITY.essential,
+    priority: type === 'MODIFIED' ? rankChange(table, cells) : PRIORITY.essential,
     label: type,
     text: name ?? '…',
     cells,
@@ -136,13 +147,24 @@ export function describeList(table: WatchTable, response: WatchResponse, step: n
   const items = response.objects
     .map(object => ({ object, name: nameObject(table, object), cells: listShownCells(object) }))
     .sort((a, b) => (a.name ?? '').localeCompare(b.name ?? '', 'en', { numeric: true }))
+  const isBystander = ({ object, name }: (typeof items)[number]) =>
+    watch.kind !== 'Pod' && (name === undefined || RE_SYSTEM_NAME.test(object.metadata.name)) && !changesLater(object)
+  const hasOthers = !items.every(isBystander)
+
   // An object that changes later has a row of its own to compare with, unless its name is only a letter.
-  const getGroupKey = ({ object, name, cells }: (typeof items)[number]) =>
-    JSON.stringify([name === undefined, cells, name?.length !== 1 && changesLater(object)])
+  const getGroupKey = (item: (typeof items)[number]) =>
+    JSON.stringify([
+      item.name === undefined,
+      item.cells,
+      item.name?.length !== 1 && changesLater(item.object),
+      hasOthers && isBystander(item),
+    ])
   const maxLength = columns.length > 0 ? LENGTH.names : LENGTH.namesAlone
-  const groups = groupBy(items, getGroupKey).flatMap(group =>
-    fillLines(group, line => !line[0]!.name || line.map(({ name }) => name).join(', ').length <= maxLength),
-  )
+  const groups = groupBy(items, getGroupKey)
+    .flatMap(group =>
+      fillLines(group, line => !line[0]!.name || line.map(({ name }) => name).join(', ').length <= maxLength),
+    )
+    .sort((a, b) => Number(isBystander(b[0]!)) - Number(isBystander(a[0]!)))
 
   const row = { kind: 'list', step, label: createPanelPhrase('listed') } as const
   const rows = groups.map((group): StoryRow => {
@@ -151,16 +173,20 @@ export function describeList(table: WatchTable, response: WatchResponse, step: n
     const text = name
       ? group.map(item => item.name).join(', ')
       : createPanelPhrase('unnamed', { count, kind: watch.kind === 'Pod' ? 'pod' : 'object' })
-    const priority = group.some(({ object }) => changesLater(object)) ? PRIORITY.outcome : PRIORITY.context
+    const idlePriority = hasOthers && isBystander(group[0]!) ? PRIORITY.routine : PRIORITY.context
+    const priority = group.some(({ object }) => changesLater(object)) ? PRIORITY.outcome : idlePriority
     const counts = createCountCells(table, response.revision).map(cell => ({ text: cell.text }))
     return { ...row, priority, text, cells: [...cells, ...counts], count }
   })
   if (response === watch.responses[0]) return rows
 
   const { dropped } = compareCaches(before, replayResponses(watch.kind, [response]))
-  const last = rows.pop() ?? { ...row, text: createPanelPhrase('empty-list'), cells: [] }
-  return [...rows, { ...last, priority: PRIORITY.essential, note: describeGone(table, dropped) }].map(item => ({
-    ...item,
-    isResponse: true,
-  }))
+  const main = rows.findLast(({ priority }) => priority < PRIORITY.routine) ?? {
+    ...row,
+    text: createPanelPhrase('empty-list'),
+    cells: [],
+  }
+  const noted = { ...main, priority: PRIORITY.essential, note: describeGone(table, dropped) }
+
+  return [...rows.filter(item => item !== main), noted].map(item => ({ ...item, isResponse: true }))
 }

@@ -1,7 +1,7 @@
 /** Chooses the rows of a panel, or the cards of etcd, that fit. The others are counted in folds. */
 import { sum } from '#compiler/sum'
 
-/** What stays longest comes first. Within a rank, the latest does. */
+/** What stays longest comes first. Within a rank, the latest does. Routine items are always folded. */
 export const PRIORITY = { caption: 0, essential: 1, outcome: 2, change: 3, context: 4, routine: 5 }
 
 export interface Foldable {
@@ -16,11 +16,11 @@ export type Folded<Item> = Item | Item[]
 interface FoldOptions {
   room: number
   foldSize: number
-  /** The folds that take no room, because they are counted elsewhere. */
-  freeFolds?: 'first' | 'all'
+  /** How many of the folds take room. The others are counted with those. */
+  maxFolds?: number
 }
 
-function groupHidden<Item>(items: readonly Item[], shown: ReadonlySet<Item>): Folded<Item>[] {
+export function groupHidden<Item>(items: readonly Item[], shown: ReadonlySet<Item>): Folded<Item>[] {
   const folded: Folded<Item>[] = []
 
   for (const item of items) {
@@ -33,27 +33,25 @@ function groupHidden<Item>(items: readonly Item[], shown: ReadonlySet<Item>): Fo
   return folded
 }
 
-function measure(folded: readonly Folded<Foldable>[], { foldSize, freeFolds }: FoldOptions): number {
-  const isFree = (index: number) => freeFolds === 'all' || (freeFolds === 'first' && index === 0)
-  return sum(folded.map((entry, index) => (Array.isArray(entry) ? Number(!isFree(index)) * foldSize : entry.size)))
+export function measureFolded(
+  folded: readonly Folded<Foldable>[],
+  { foldSize, maxFolds = Infinity }: Omit<FoldOptions, 'room'>,
+): number {
+  const folds = folded.filter(entry => Array.isArray(entry))
+  return sum(folded.map(entry => (Array.isArray(entry) ? 0 : entry.size))) + Math.min(folds.length, maxFolds) * foldSize
 }
 
 /** The most important item is always shown. */
 export function foldItems<Item extends Foldable>(items: readonly Item[], options: FoldOptions): Folded<Item>[] {
-  if (measure(items, options) <= options.room) return [...items]
-
-  const candidates = items.toReversed().sort((a, b) => a.priority - b.priority)
-  const shown = new Set(candidates.slice(0, 1))
-  const measureWith = (item: Item) => measure(groupHidden(items, new Set([...shown, item])), options)
-
-  // A routine item says no more than a fold does.
-  const isWorthShowing = (item: Item) =>
-    item.priority < PRIORITY.routine || measureWith(item) <= measure(groupHidden(items, shown), options)
+  const ranked = items.toReversed().sort((a, b) => a.priority - b.priority)
+  const candidates = ranked.filter(({ priority }, index) => priority < PRIORITY.routine || index === 0)
+  const fits = (shown: readonly Item[]) => measureFolded(groupHidden(items, new Set(shown)), options) <= options.room
+  const shown = fits(candidates) ? candidates : candidates.slice(0, 1)
 
   // An item that replaces a fold can make room for one that didn't fit before.
   while (true) {
-    const next = candidates.find(item => !shown.has(item) && measureWith(item) <= options.room && isWorthShowing(item))
-    if (!next) return groupHidden(items, shown)
-    shown.add(next)
+    const next = candidates.find(item => !shown.includes(item) && fits([...shown, item]))
+    if (!next) return groupHidden(items, new Set(shown))
+    shown.push(next)
   }
 }

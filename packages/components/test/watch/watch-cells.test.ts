@@ -34,9 +34,14 @@ async function print(fields: object, watcher = 0) {
 it('shows the statuses and restarts of a crash loop, without their age', async () => {
   const { headers, rows, cards } = await print(WATCH_EXAMPLES.crashLoop)
 
-  expect(headers).toEqual(['STATUS', 'RESTARTS', 'NODE'])
-  expect(rows).toEqual(expect.arrayContaining(['crash | Error | 2 | node-2', 'crash | CrashLoopBackOff | 2 | node-2']))
+  expect(headers).toEqual(['STATUS', 'RESTARTS'])
+  expect(rows).toEqual(expect.arrayContaining(['crash | Error | 2', 'crash | CrashLoopBackOff | 2']))
   expect(cards).toContain('Running, 2 restarts')
+})
+
+it('shows a pod’s node only in a watch about placement', async () => {
+  expect((await print(WATCH_EXAMPLES.drain, 1)).headers).toEqual(['STATUS', 'NODE'])
+  expect((await print(WATCH_EXAMPLES.heal)).headers).toEqual(['STATUS'])
 })
 
 it('keeps a ReplicaSet’s name through a rollout and its undo', async () => {

@@ -24,7 +24,7 @@ const LAST_CAPTIONS: Record<Example, string> = {
   patchAndRestart: 'The patch changed no pod. The restart replaced A with B.',
   label: 'ConfigMap settings now has the label env=dev.',
   finalizer: 'ConfigMap settings is marked for deletion, but a finalizer still keeps it in etcd.',
-  namespace: 'The namespace controller deleted pod web (staging). Namespace staging is now gone from etcd.',
+  namespace: 'Namespace staging is now gone from etcd. The namespace controller deleted pod web (staging).',
   job: 'Job backup is now Complete, with 2/2 completions. The Job controller created pods A and B, which have completed.',
   run: 'kubectl created pod web, which is now Running on node-2.',
   heal: 'The controller counted 2 of 3 pods, so it created D to replace A. Pods B and C stayed Running.',

@@ -51,7 +51,7 @@ function compareStatus(printer: ObjectPrinter, history: ObjectHistory): Comparis
   if (!before) return undefined
 
   const isBack = String(initial !== undefined && printer.getCells(initial).STATUS === STATUS)
-  if (STATUS === 'Running' && ![STATUS, HIDDEN].includes(earlier.STATUS))
+  if (STATUS === 'Running' && earlier.STATUS !== STATUS && earlier.STATUS !== HIDDEN)
     return ['recovered', { before: earlier.STATUS! }]
   if (hasEverChanged(history, ['STATUS'])) return ['status', { ...status, isBack }]
 

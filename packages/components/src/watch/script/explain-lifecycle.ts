@@ -105,11 +105,11 @@ function explainDeletion(context: StepContext, deleted: readonly ObjectHistory[]
   const last = deleted[0]!.revisions.at(-1)!
   const isByKubelet = deleted.every(({ revisions }) => getWriterId(revisions.at(-1)!) === 'kubelet')
 
-  // A finalizer has held it, so its row follows what happened meanwhile.
+  // A finalizer has held it, so another client has made its last write.
   const isLate = first !== last && last.object.kind !== 'Pod'
   if (!first || isLate || first.request.client === 'etcd') {
     const object = nameObjects(printer, objects, { position: 'first' })
-    return { ...createFinding(createOutcome('gone', { object, count }), deleted), start: last.number }
+    return createFinding(createOutcome('gone', { object, count }), deleted)
   }
 
   const isSole = listLastWrites(printer.recording)

@@ -33,9 +33,10 @@ const RANKS = [
 /** A caption calls these commands by their verb. */
 const RE_COMMAND_VERB = /(?<= )(?:patch|label|annotate|cordon|taint)(?= )/
 
+const getRank = ({ phrase }: Finding) => RANKS.findIndex(pattern => pattern.test(phrase.key))
+
 /** Within a rank, the latest comes first. */
 function compareFindings(a: Finding, b: Finding): number {
-  const getRank = ({ phrase }: Finding) => RANKS.findIndex(pattern => pattern.test(phrase.key))
   return getRank(a) - getRank(b) || b.revision.number - a.revision.number
 }
 
@@ -119,11 +120,13 @@ export function explainOutcome(context: StepContext): Outcome | undefined {
     ...explainAlike(printer, siblings, describeConstancy).map(({ phrase }) => phrase),
   ]).slice(0, MAX_SENTENCES)
 
-  // What has happened is told in its order, before what hasn't.
-  const findings = [...main, ...otherFindings].sort((a, b) => a.start - b.start)
+  // Changes are told in their order, unless one has a rank of its own. The first gets the highlight.
+  const findings = [...main, ...otherFindings]
+    .filter(({ phrase }) => sentences.includes(phrase))
+    .sort((a, b) => getRank(a) - getRank(b) || a.start - b.start)
   const inOrder = new Set([...previous, ...findings.map(({ phrase }) => phrase), ...sentences])
   return {
     phrase: joinSentences([...inOrder].filter(phrase => sentences.includes(phrase))),
-    revision: main[0]?.revision,
+    revision: findings[0]?.revision,
   }
 }

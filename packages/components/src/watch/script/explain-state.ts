@@ -27,7 +27,8 @@ export function quoteStatus(printer: ObjectPrinter, object: Unstructured): Phras
 }
 
 /** Reads `0/5 nodes are available: 1 node(s) had untolerated taint(s), 4 Insufficient cpu.`, the most nodes first. */
-function listFitReasons({ hasFiles }: ObjectPrinter, pod: Unstructured): string[] {
+function listFitReasons({ input }: ObjectPrinter, pod: Unstructured): string[] {
+  const hasFiles = Object.keys(input.files).length > 0
   const message = findFitError(pod)?.replace(RE_OMITTED, '') ?? ''
   const reasons = (hasFiles ? message.replace(RE_EXTENDED_RESOURCE, HIDDEN) : message).split(', ').filter(Boolean)
   return reasons.sort((a, b) => Number.parseInt(b) - Number.parseInt(a))

@@ -25,6 +25,8 @@ const RE_LEADING_COLUMN = /^(?:\w+ (?:STATUS|ENDPOINTS)|(?:Deployment|\w+Set) (?
 const RE_MINOR_COLUMN = /^(?:Pod READY|EndpointSlice READY|\w+ (?:AVAILABLE|DATA))$/
 /** These would explain only a routine step. */
 const RE_ROUTINE_COLUMN = /^(?:Pod (?:IP|NOMINATED NODE)|EndpointSlice PORTS|\w+Set CURRENT)$/
+/** In a watcher or a command. Without it, a pod's node is routine too. */
+const RE_PLACEMENT = /node|scheduler|kubelet|daemonset|drain/i
 const RE_ROUTINE_PATH = /^metadata\.(?:finalizers|annotations|deletion)|^status\.observedGeneration/
 
 const isChangedBy = ({ hasChanged }: ObjectColumn, { object, previous = object }: Revision) =>
@@ -63,10 +65,20 @@ function listFieldColumns(printer: ObjectPrinter, revisions: readonly Revision[]
   return groups.map(group => createFieldColumn(printer, group))
 }
 
+function isAboutPlacement({ input, recording }: ObjectPrinter): boolean {
+  const watchers = input.watchers.flatMap(({ name, resource, fieldSelector }) => [name, resource, fieldSelector])
+  return [...watchers, ...recording.map(({ command }) => command)].some(text => RE_PLACEMENT.test(text))
+}
+
 function deservesField(printer: ObjectPrinter, revision: Revision): boolean {
   if (revision.request.client === 'kubectl') return revision.request.resource !== 'pods/eviction'
+  if (revision.request.resource === 'pods/binding') return false
+
+  // On a lost node, a pod keeps its READY. Only the condition tells, unless something follows.
+  const { key, object, previous = object } = revision
+  const latest = printer.recording.flatMap(({ revisions }) => revisions).findLast(other => other.key === key)
   if (changesReadiness(revision))
-    return printer.getCells(revision.object).READY === printer.getCells(revision.previous!).READY
+    return revision === latest && printer.getCells(object).READY === printer.getCells(previous).READY
   if (isStatusUpdate(revision)) return becomesUnschedulable(revision) || gainsReplicaFailure(revision)
 
   const [field] = printer.listFields(revision)
@@ -90,6 +102,7 @@ export function listColumns(printer: ObjectPrinter, watcher: number): ObjectColu
 
   const all = Object.keys(objects[0] ? printer.getCells(objects[0]) : {})
     .filter(header => !RE_ROUTINE_COLUMN.test(`${kind} ${header}`))
+    .filter(header => header !== 'NODE' || isAboutPlacement(printer))
     .map(header => createCellColumn(printer, header))
   const changing = all.filter(column => updates.some(update => isChangedBy(column, update)))
   const major = changing.filter(({ header }) => !RE_MINOR_COLUMN.test(`${kind} ${header}`))

@@ -13,8 +13,8 @@ import { createPublicValues, HIDDEN, NONE, PUBLIC_COLUMNS } from './public-value
 
 /** All that its functions return may be published. */
 export interface ObjectPrinter {
+  input: WatchInput
   recording: readonly RecordedWrite[]
-  hasFiles: boolean
   /** For a row: `A`, `C (v2)`, `web v1`. Undefined if it is private. */
   getName: (object: Unstructured) => string | undefined
   /** For a caption: `C`, `web (dev)`. */
@@ -143,5 +143,5 @@ export function createObjectPrinter(input: WatchInput, recording: readonly Recor
     return published.isField(object, path, text) ? text : HIDDEN
   }
 
-  return { recording, hasFiles: published.hasFiles, getName, getShortName, getSubject, getCells, listFields, getField }
+  return { input, recording, getName, getShortName, getSubject, getCells, listFields, getField }
 }

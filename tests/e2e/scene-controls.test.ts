@@ -75,14 +75,14 @@ describe.each([
     const scheduler = page.locator('.player[data-file^=scheduler-decision]')
     await scheduler.scrollIntoViewIfNeeded()
     await scheduler.locator('.view-picture').waitFor()
-    await expectText(scheduler.locator('.now'), 'node-2')
+    await expectText(scheduler.locator('.now'), 'the scheduler writes one field')
     expect(await hasSimulator()).toBe(false)
 
     await press(findButton(scheduler, 'node-2'))
     await expectText(scheduler.locator('.now'), 'node-2 is cordoned, so node-4 wins')
     expect(await hasSimulator()).toBe(true)
     await press(findButton(scheduler, 'Reset'))
-    await expectText(scheduler.locator('.now'), 'node-2')
+    await expectText(scheduler.locator('.now'), 'the scheduler writes one field')
     expect(await scheduler.locator('.try').getAttribute('href')).toContain('#scheduler-decision/')
 
     const watch = page.locator('.player[data-file^=etcd-watch]')

@@ -12,7 +12,7 @@ import { dryRunFlag, getDryRun, getDryRunQuery, getOutputFormat, printResult } f
 import { toGoJson } from './printers.ts'
 import { readInputManifests } from './read-input-manifests.ts'
 import { buildApiPath, getQualifiedKind } from './resolve-resources.ts'
-import { createThreeWayPatch } from './three-way-patch.ts'
+import { createThreeWayPatch, getPatchType } from './three-way-patch.ts'
 
 export const applyFlags = `filename/f= validate==strict output/o= ${dryRunFlag}`
 
@@ -82,14 +82,14 @@ async function applyManifest(
     )
   }
   if (getDryRun(context) === 'client') return { operation: 'configured', object: current }
-  const patch = createThreeWayPatch(last ? JSON.parse(last) : {}, modified, current, resource.kind)
+  const patch = createThreeWayPatch(last ? JSON.parse(last) : {}, modified, current, resource)
   if (!Object.keys(patch).length) return { operation: 'unchanged', object: current }
   const patched = await callApi(
     context,
     'PATCH',
     `${path}?fieldManager=kubectl-client-side-apply&${getWriteQuery(context)}`,
     {
-      type: 'application/strategic-merge-patch+json',
+      type: getPatchType(resource),
       body: patch,
       what:
         `error when applying patch:\n${toGoJson(patch)}\nto:\n` +

@@ -7,7 +7,7 @@ import { callApi } from './command-context.ts'
 import { ApiStatusError, NotModelledError, UsageError } from './errors.ts'
 import { formatYaml, omitManagedFields } from './printers.ts'
 import { buildApiPath, fetchTargetObjects, getQualifiedKind, getQualifiedResource } from './resolve-resources.ts'
-import { createThreeWayPatch } from './three-way-patch.ts'
+import { createThreeWayPatch, getPatchType } from './three-way-patch.ts'
 
 const stripHeader = (text: string) => text.replace(/^(?:#.*\n)+/, '')
 
@@ -26,18 +26,13 @@ async function patchObject(
   } = original
   if (edited?.apiVersion !== apiVersion || edited?.kind !== kind || edited?.metadata?.name !== name)
     throw new UsageError('At least one of apiVersion, kind and name was changed')
-  const body = createThreeWayPatch(original, edited!, original, kind)
+  const body = createThreeWayPatch(original, edited!, original, resource)
   if (!Object.keys(body).length) return false
-  // Custom resources have no merge strategy.
-  const isBuiltIn = !resource.group.includes('.') || resource.group.endsWith('.k8s.io')
   await callApi(
     context,
     'PATCH',
     `${buildApiPath(resource, namespace, name)}?fieldManager=kubectl-edit&fieldValidation=Strict`,
-    {
-      type: isBuiltIn ? 'application/strategic-merge-patch+json' : 'application/merge-patch+json',
-      body,
-    },
+    { type: getPatchType(resource), body },
   )
   return true
 }

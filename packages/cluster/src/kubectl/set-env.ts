@@ -87,7 +87,7 @@ export async function runSetEnv(context: CommandContext): Promise<void> {
         )
       if (!container.env.length) delete container.env
     }
-    const body = createThreeWayPatch(object, updated, object, resource.kind)
+    const body = createThreeWayPatch(object, updated, object, resource)
     if (flags.getBoolean('list') || !Object.keys(body).length) continue
     const path = `${buildApiPath(resource, metadata.namespace, metadata.name)}?fieldManager=kubectl-set`
     await callApi(context, 'PATCH', path, { type: 'application/strategic-merge-patch+json', body }).catch(error => {

@@ -5,7 +5,8 @@
  */
 import type { FieldType, StructField } from '../apiserver/schema/parse-struct-definition.ts'
 import type { Unstructured } from '../apiserver/status-errors.ts'
-import { getStruct } from '../apiserver/schema/struct-registry.ts'
+import type { DiscoveredResource } from './resolve-resources.ts'
+import { getStruct, hasStruct } from '../apiserver/schema/struct-registry.ts'
 import { isDeepEqual, isObject } from '../json.ts'
 
 /** Which differences to include: additions and changes, or deletions. */
@@ -117,13 +118,22 @@ function mergeItems(one: unknown[], other: unknown[], mergeKey: string): unknown
   return [...changed, ...one.filter(item => !findByKey(other, item))]
 }
 
+/** kubectl knows the merge strategies only of built-in kinds. A custom resource can have the name of one. */
+function hasMergeStrategy({ group, kind }: DiscoveredResource): boolean {
+  return hasStruct(kind) && (!group.includes('.') || group.endsWith('.k8s.io'))
+}
+
+export function getPatchType(resource: DiscoveredResource): string {
+  return hasMergeStrategy(resource) ? 'application/strategic-merge-patch+json' : 'application/merge-patch+json'
+}
+
 /** @returns an empty object if nothing needs to change */
 export function createThreeWayPatch(
   last: Unstructured,
   modified: Unstructured,
   current: Unstructured,
-  kind: string,
+  resource: DiscoveredResource,
 ): Unstructured {
-  const type: FieldType = { is: 'struct', of: kind }
+  const type: FieldType | undefined = hasMergeStrategy(resource) ? { is: 'struct', of: resource.kind } : undefined
   return mergePatches(diffObjects(last, modified, type, 'deletions'), diffObjects(current, modified, type, 'changes'))
 }

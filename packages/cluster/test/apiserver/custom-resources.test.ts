@@ -45,3 +45,15 @@ it('serves custom resources', async () => {
   expect(await runKubectl('delete crd trains.example.org')).toContain('deleted')
   expect(await runKubectl('get trains')).toContain('error')
 })
+
+it.each(['Train', 'Service'])('applies a changed custom resource of the kind %s as a merge patch', async kind => {
+  const cluster = startCluster({ nodes: 1 })
+  const apply = (manifest: string) => cluster.kubectl('apply -f -', manifest.replace('kind: Train', `kind: ${kind}`))
+  await apply(definition)
+  await apply(createTrainManifest('night', '{ cars: 3, colour: blue }'))
+
+  const changed = createTrainManifest('night', '{ cars: 4 }')
+  expect(await apply(changed)).toMatchObject({ output: expect.stringContaining('night configured'), errors: '' })
+  expect((await apply(changed)).output).toContain('night unchanged')
+  expect((await cluster.kubectl('get tr night -o yaml')).output).toContain('spec:\n  cars: 4\n  colour: red\n')
+})

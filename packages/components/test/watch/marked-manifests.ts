@@ -130,8 +130,6 @@ export const MARKED_RESOURCES = Object.keys(createMarkedObjects(WORD, 1))
 export function createMarkedWatch(resources: readonly string[]) {
   const formatObjects = (name: string, version: number) =>
     resources.map(resource => JSON.stringify(createMarkedObjects(name, version)[resource])).join('\n---\n')
-  // The simulated kubectl can't apply a change to a custom resource.
-  const verb = resources.includes('backups') ? 'replace' : 'apply'
 
   return {
     watchers: resources.map(resource => ({ name: resource, resource })),
@@ -142,6 +140,6 @@ export function createMarkedWatch(resources: readonly string[]) {
       'second.yaml': formatObjects('public', 2),
     },
     setup: ['kubectl apply -f definition.yaml', 'kubectl apply -f listed.yaml', 'sleep 60'],
-    writes: ['kubectl apply -f first.yaml', `kubectl ${verb} -f second.yaml`],
+    writes: ['kubectl apply -f first.yaml', 'kubectl apply -f second.yaml'],
   }
 }

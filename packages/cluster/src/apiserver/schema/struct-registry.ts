@@ -20,6 +20,8 @@ const definitions: Record<string, string> = {
 }
 const structs = new Map<string, StructSchema>()
 
+export const hasStruct = (name: string): boolean => Object.hasOwn(definitions, name)
+
 /**
  * Looks up a struct by Go name, prefixed with its group (`events.Event`) if core has one of the same name.
  * @throws if it is unknown, which is a bug
@@ -27,7 +29,7 @@ const structs = new Map<string, StructSchema>()
 export function getStruct(name: string): StructSchema {
   const known = structs.get(name)
   if (known) return known
-  if (!Object.hasOwn(definitions, name)) throw new Error(`no struct ${name}`)
+  if (!hasStruct(name)) throw new Error(`no struct ${name}`)
   const struct = parseStruct(name, definitions[name]!, getStruct)
   structs.set(name, struct)
   return struct

@@ -15,6 +15,29 @@ async function publish(input: object): Promise<string> {
   return JSON.stringify(frames.map(frame => ({ ...frame, warnings: undefined })))
 }
 
+function createPod(name: string, labels: object, ...images: string[]): string {
+  const containers = images.map((image, index) => ({ name: `c${index}`, image }))
+  return JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name, labels }, spec: { containers } })
+}
+
+/** The setup applies the manifests. */
+function publishWrite(resource: string, manifests: readonly string[], write: string): Promise<string> {
+  const files = { 'all.yaml': manifests.join('\n---\n') }
+  return publish({
+    watchers: [{ name: 'audit', resource }],
+    files,
+    setup: ['kubectl apply -f all.yaml'],
+    writes: [write],
+  })
+}
+
+function createDeployment(name: string, ...images: string[]): string {
+  const { metadata, spec } = JSON.parse(createPod(name, { app: name }, ...images))
+  const template = { metadata: { labels: metadata.labels }, spec }
+  const selector = { matchLabels: metadata.labels }
+  return JSON.stringify({ apiVersion: 'apps/v1', kind: 'Deployment', metadata, spec: { selector, template } })
+}
+
 it('has a marked manifest for every table printer', () => {
   expect(MARKED_RESOURCES).toEqual(expect.arrayContaining(Object.keys(tablePrinters)))
 })
@@ -56,6 +79,60 @@ it('doesn’t name the extended resource that no node has', async () => {
 
   expect(frames).toContain('Insufficient ***')
   expect(frames).not.toMatch(RE_MARKER)
+})
+
+it('shows a changed label, but not its value on other objects', async () => {
+  const pods = [createPod('public', { team: 'shop' }, 'nginx'), createPod('quokka', { team: 'quokka' }, 'nginx')]
+  const frames = await publishWrite('pods', pods, 'kubectl label pod public team-')
+
+  expect(frames).toContain('team=shop')
+  expect(frames).not.toMatch(RE_MARKER)
+})
+
+it('shows a changed image, but not those of other containers', async () => {
+  const deployments = [createDeployment('web', 'nginx:1.27', 'quokka'), createDeployment('quokka', 'quokka:2')]
+  const frames = await publishWrite('deployments', deployments, 'kubectl set image deployment/web c0=nginx:1.28')
+
+  expect(frames).toContain('nginx:1.28,***')
+  expect(frames).not.toMatch(RE_MARKER)
+})
+
+it('shows only the keys of taints', async () => {
+  const spec = { taints: [{ key: 'dedicated', value: 'quokka', effect: 'NoSchedule' }] }
+  const node = JSON.stringify({ apiVersion: 'v1', kind: 'Node', metadata: { name: 'node-1' }, spec })
+  const frames = await publishWrite('nodes', [node], 'kubectl taint node node-1 maintenance:NoSchedule')
+
+  expect(frames).toContain('dedicated')
+  expect(frames).not.toMatch(RE_MARKER)
+})
+
+it('tells pods apart only by the values of a switched selector', async () => {
+  const spec = { selector: { app: 'blue' }, ports: [{ port: 80 }] }
+  const service = JSON.stringify({ apiVersion: 'v1', kind: 'Service', metadata: { name: 'shop' }, spec })
+  const files = {
+    'all.yaml': [service, ...['blue', 'green', 'quokka'].map(name => createDeployment(name, 'nginx'))].join('\n---\n'),
+  }
+  const frames = await publish({
+    watchers: ['endpointslices', 'pods'].map(resource => ({ name: resource, resource })),
+    files,
+    setup: ['kubectl apply -f all.yaml'],
+    writes: ['kubectl set selector service shop app=green'],
+  })
+
+  expect(frames).toContain('(blue)')
+  expect(frames).not.toMatch(RE_MARKER)
+})
+
+it('doesn’t name an earlier ReplicaSet that no step changes', async () => {
+  const frames = await publish({
+    watchers: [{ name: 'audit', resource: 'replicasets' }],
+    files: { 'web.yaml': createDeployment('web', 'nginx:1.27') },
+    setup: ['kubectl apply -f web.yaml', 'kubectl set image deployment/web c0=nginx:1.28'],
+    writes: ['kubectl scale deployment web --replicas=2'],
+  })
+
+  expect(frames).toContain('web v2')
+  expect(frames).not.toContain('web v1')
 })
 
 it('has no value of a Secret, even without files', async () => {

@@ -47,25 +47,26 @@ export function shortenFieldPath({ path }: ChangedField): string {
 }
 
 /** An item of a list stands for its name. Kubernetes' own taints differ by their effect, and owners by their kind. */
-function nameItem(item: any): unknown {
+function nameItem(item: any, hasValue: boolean): unknown {
   if (String(item?.key).startsWith(SYSTEM_TAINT_PREFIX)) return item.effect ?? item.key
   if (item?.uid) return item.kind ?? item
 
   const name = item?.name ?? item?.key
-  return name && typeof item.value === 'string' ? `${name}=${item.value}` : (name ?? item)
+  return name && hasValue && typeof item.value === 'string' ? `${name}=${item.value}` : (name ?? item)
 }
 
-function formatValue(value: unknown): string {
-  if (Array.isArray(value)) return value.map(nameItem).map(formatValue).join(',')
+function formatValue(value: unknown, hasItemValues: boolean): string {
+  if (Array.isArray(value))
+    return value.map(item => formatValue(nameItem(item, hasItemValues), hasItemValues)).join(',')
   if (!isObject(value)) return value === '' ? '""' : String(value).replaceAll('\n', '\\n').replace(RE_TIMESTAMP, '$1')
 
-  const entries = Object.entries(value).map(([name, item]) => `${name}: ${formatValue(item)}`)
+  const entries = Object.entries(value).map(([name, item]) => `${name}: ${formatValue(item, hasItemValues)}`)
   return `{${entries.join(', ')}}`
 }
 
-/** Returns undefined if there is no value. A timestamp has only its time of day. */
-export function formatFieldValue(value: unknown): string | undefined {
-  const text = formatValue(value ?? [])
+/** Returns undefined if there is no value. A timestamp has only its time of day, and a taint by default only its key. */
+export function formatFieldValue(value: unknown, hasItemValues = false): string | undefined {
+  const text = formatValue(value ?? [], hasItemValues)
   return text.length > MAX_VALUE_LENGTH ? `${text.slice(0, MAX_VALUE_LENGTH - 1)}…` : text || undefined
 }
 

@@ -35,6 +35,7 @@ export interface StepContext extends CommandContext {
 /** The row has the name, an Event's object is its name, and the others change with time alone. */
 const RE_OMITTED_HEADER = /^(?:NAME|OBJECT|AGE|DURATION|LAST SCHEDULE|(?:FIRST|LAST) SEEN)$/
 const RE_RESTART_AGE = / \(.* ago\)$/
+const RE_VERSION = /^v\d+$/
 /** In characters. If a cell would be longer, endpoints have only their pods. */
 const MAX_ENDPOINTS_LENGTH = 30
 
@@ -59,11 +60,20 @@ function printCells(object: Unstructured, printer: TablePrinter | undefined): Re
 
 export function createObjectPrinter(input: WatchInput, recording: readonly RecordedWrite[]): ObjectPrinter {
   const published = createPublicValues(input, recording)
-  const { getPlainName, getVariant } = createObjectNames(recording, published.isName)
+  const names = createObjectNames(recording, published.isName)
   const versions = listVersions(recording)
   const definitions = versions.filter(({ kind }) => kind === 'CustomResourceDefinition')
   const cellCache = new WeakMap<Unstructured, Record<string, string>>()
   const hasRoomForIPs = versions.every(object => formatEndpoints(object, true).length <= MAX_ENDPOINTS_LENGTH)
+
+  function getPlainName(object: Unstructured): string | undefined {
+    return object.kind === 'ReplicaSet' && !published.isName(object) ? undefined : names.getPlainName(object)
+  }
+
+  function getVariant(object: Unstructured): string | undefined {
+    const variant = names.getVariant(object) ?? ''
+    return RE_VERSION.test(variant) || published.isLabelValue(variant) ? variant : undefined
+  }
 
   function getName(object: Unstructured): string | undefined {
     const variant = getVariant(object)
@@ -126,7 +136,8 @@ export function createObjectPrinter(input: WatchInput, recording: readonly Recor
     return Object.fromEntries(
       headers.map(header => {
         const text = cells[header] ?? ''
-        return [header, published.isCell(object, header, text) ? text : HIDDEN]
+        const items = header === 'IMAGES' ? text.split(',') : [text]
+        return [header, items.map(item => (published.isCell(object, header, item) ? item : HIDDEN)).join(',')]
       }),
     )
   }
@@ -137,7 +148,7 @@ export function createObjectPrinter(input: WatchInput, recording: readonly Recor
   }
 
   function getField(object: Unstructured, { path, read }: ChangedField): string {
-    const text = formatFieldValue(read(object))
+    const text = formatFieldValue(read(object), !published.hasFiles)
     if (text === undefined) return NONE
 
     return published.isField(object, path, text) ? text : HIDDEN

@@ -4,6 +4,7 @@ import type { WatchInput } from '../input/watch-input.ts'
 import type { Revision } from './list-revisions.ts'
 import type { RecordedWrite } from './record-writes.ts'
 import { chooseSteps } from './choose-steps.ts'
+import { formatFieldValue, listChangedFields } from './list-changed-fields.ts'
 import { getObjectId } from './name-objects.ts'
 
 export interface PublicValues {
@@ -11,7 +12,9 @@ export interface PublicValues {
   isName: (object: Unstructured) => boolean
   /** Whether the names of the fields that it changes are public. */
   isRevision: (revision: Revision) => boolean
-  /** For one of the `PUBLIC_COLUMNS`. */
+  /** Whether a step changes a label or a Service's selector from it or to it. */
+  isLabelValue: (text: string) => boolean
+  /** For one of the `PUBLIC_COLUMNS`, or for one image of IMAGES. */
   isCell: (object: Unstructured, header: string, text: string) => boolean
   isField: (object: Unstructured, path: string, text: string) => boolean
 }
@@ -54,22 +57,31 @@ const STATES = new Set(
   ].flatMap(line => line.split(' ')),
 )
 
-const PUBLIC_PATHS = [
-  /^(?:spec\.template\.)?metadata\.(?:labels\.|finalizers\b)/,
+/** Counts and states, which are public for any object. */
+const STATE_PATHS = [
   /^metadata\.deletionTimestamp$/,
-  /^spec\.(?:replicas|nodeName|unschedulable|suspend|paused|taints)$/,
+  /^spec\.(?:replicas|unschedulable|suspend|paused)$/,
+  /^status\.(?:\w*[Rr]eplicas|active|succeeded|failed|conditions\[\w+\])$/,
+]
+
+/** These hold a manifest's own words. A value is public only if a step changes such a field from it or to it. */
+const TEXT_PATHS = [
+  /^(?:spec\.template\.)?metadata\.(?:labels\.|finalizers\b)/,
+  /^spec\.(?:nodeName|taints)$|^status\.phase$/,
   /^spec\.(?:template\.spec\.)?(?:initC|c)ontainers\[\d+\]\.image$/,
-  /^status\.(?:phase|\w*[Rr]eplicas|active|succeeded|failed|conditions\[\w+\])$/,
 ]
 
 /** An annotation can hold a copy of the data. */
 const RE_PUBLIC_SECRET_PATH = /^metadata\.labels\./
+const RE_SELECTOR_PATH = /^spec\.selector\./
 const RE_STATE_SEPARATOR = /:\d+\/\d+$|[,:]/
 const RE_WORD_SEPARATOR = /[\s"'=:,{}]+/
 const RE_IP = /\d+\.\d+\.\d+\.\d+/g
 /** The networks of the simulated pods and Services. */
 const RE_SIMULATED_IP = /^10\.(?:244|96)\.\d+\.\d+$/
+const RE_SIMULATED_NODE = /^(?:node|gpu)-\d$/
 
+const matchesPath = (patterns: readonly RegExp[], path: string) => patterns.some(pattern => pattern.test(path))
 const isState = (text: string) => text.split(RE_STATE_SEPARATOR).every(word => !word || STATES.has(word))
 
 /** The Events that a component has reported, and that no command has written. */
@@ -81,6 +93,14 @@ function listReportedEvents(revisions: readonly Revision[]): Set<string> {
   return reported
 }
 
+function listChangedTexts({ type, object, previous = object }: Revision): (string | undefined)[] {
+  const fields = type === 'MODIFIED' ? listChangedFields(previous, object) : []
+
+  return fields
+    .filter(({ path }) => matchesPath(TEXT_PATHS, path) || (object.kind === 'Service' && RE_SELECTOR_PATH.test(path)))
+    .flatMap(({ read }) => [formatFieldValue(read(previous)), formatFieldValue(read(object))])
+}
+
 export function createPublicValues(input: WatchInput, recording: readonly RecordedWrite[]): PublicValues {
   const files = Object.values(input.files)
   const hasFiles = files.length > 0
@@ -89,6 +109,7 @@ export function createPublicValues(input: WatchInput, recording: readonly Record
   const shown = steps.flatMap(({ columns }) => columns.flat())
   const shownNumbers = new Set(shown.map(({ number }) => number))
   const shownIds = new Set(shown.map(({ object }) => getObjectId(object)))
+  const changedTexts = new Set(shown.flatMap(listChangedTexts))
 
   const commands = recording.map(({ command }) => command.split(RE_WORD_SEPARATOR))
   const suppliedIPs = new Set([...files, ...input.setup, ...input.writes].flatMap(text => text.match(RE_IP) ?? []))
@@ -97,15 +118,19 @@ export function createPublicValues(input: WatchInput, recording: readonly Record
   function isCell({ kind, metadata }: Unstructured, header: string, text: string): boolean {
     if (!hasFiles || text === NONE) return true
     if (kind === 'Event') return reportedEvents.has(metadata.uid)
+    if (header === 'IMAGES') return changedTexts.has(formatFieldValue(text))
+    if (header === 'NODE') return changedTexts.has(text) || RE_SIMULATED_NODE.test(text)
     if (header.endsWith('IP')) return text === 'None' || (RE_SIMULATED_IP.test(text) && !suppliedIPs.has(text))
 
     return !['STATUS', 'TYPE'].includes(header) || isState(text)
   }
 
   function isField({ kind }: Unstructured, path: string, text: string): boolean {
-    if (kind === 'Secret') return RE_PUBLIC_SECRET_PATH.test(path)
+    if (kind === 'Secret' && !RE_PUBLIC_SECRET_PATH.test(path)) return false
+
+    const isListed = matchesPath(STATE_PATHS, path) || (matchesPath(TEXT_PATHS, path) && changedTexts.has(text))
     // A custom resource can have a whole object at one of these paths.
-    if (!hasFiles || (PUBLIC_PATHS.some(pattern => pattern.test(path)) && !text.includes('{'))) return true
+    if (!hasFiles || (isListed && !text.includes('{'))) return true
 
     return commands.some(words => words.includes(path.split('.').at(-1)!) && words.includes(text))
   }
@@ -114,6 +139,7 @@ export function createPublicValues(input: WatchInput, recording: readonly Record
     hasFiles,
     isName: object => !hasFiles || shownIds.has(getObjectId(object)),
     isRevision: ({ number }) => !hasFiles || shownNumbers.has(number),
+    isLabelValue: text => !hasFiles || changedTexts.has(text),
     isCell,
     isField,
   }

@@ -64,10 +64,14 @@ export function readMessages(language: Language): Messages {
   if (cached?.files.length === files.length && files.every((file, index) => file === cached.files[index]))
     return cached.messages
 
-  const defaults = [...readFiles(['en.yaml'], [UI_FOLDER]), ...readFiles(names, DEFAULT_FOLDERS)].reduce(merge, {})
-  const messages = applyDefaults(files.reduce(merge, {}), defaults, readRetiredPlaceholders())
+  const messages = applyDefaults(files.reduce(merge, {}), readDefaultMessages(names), readRetiredPlaceholders())
   mergedMessages.set(language, { files, messages })
   return messages
+}
+
+/** Podium's own wordings, without the catalogues that a user has added. */
+export function readDefaultMessages(names = ['en.yaml']): Messages {
+  return [...readFiles(['en.yaml'], [UI_FOLDER]), ...readFiles(names, DEFAULT_FOLDERS)].reduce(merge, {})
 }
 
 /** Like `readMessages`, without the fallback to English. */

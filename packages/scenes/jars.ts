@@ -1,6 +1,7 @@
 /** Draws nodes as jars, from plain data. The scheduler's charts and the talk's illustrations share it. */
 export { drawJar } from './src/draw/jars/draw-jar.ts'
 export { drawBlockPod, drawHexagonPod } from './src/draw/jars/draw-pod.ts'
+export { drawInlineVerdict } from './src/draw/jars/jar-text.ts'
 export type {
   Jar,
   JarLabel,

@@ -231,7 +231,8 @@ it('shows the victims of preemption in one step', () => {
 })
 
 it('says why a pod without requests leaves less than everything free', () => {
-  const input = { nodes: [createNode('a'), createNode('b')], pod: createPod('web', createSpec({})) }
+  const pods = ['a', 'b'].map(node => ({ name: `db-${node}`, node, cpu: 1 }))
+  const input = { nodes: [createNode('a'), createNode('b')], pods, pod: createPod('web', createSpec({})) }
 
   expect(readStep(playScene(scene, input), 'free-tied').pod).toBe('web counts as 100m CPU')
   expect(readStep(playScene(scene, { ...input, points: true }), 'free-tied')).toMatchObject({

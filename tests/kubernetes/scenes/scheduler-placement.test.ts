@@ -27,16 +27,16 @@ describe('required labels', () => {
     [{ nodeSelector: { disk: 'hdd' }, ...requireTerms(createTerm('disk', 'Exists')) }, ['node-3']],
     [requireTerms({ matchFields: [{ key: 'metadata.name', operator: 'In', values: ['node-1'] }] }), ['node-1']],
   ])('agree with the filter for %j', (placement, expected) => {
-    const { labels, nodes } = getChart({ ...placement, tolerations: [{ operator: 'Exists' }] }, 'required')
-    expect(labels!.nodes.filter(({ isMatch }) => isMatch).map(({ name }) => name)).toEqual(expected)
+    const { nodes } = getChart({ ...placement, tolerations: [{ operator: 'Exists' }] }, 'required')
+    expect(nodes.filter(({ requiredLabels }) => requiredLabels!.isMatch).map(({ name }) => name)).toEqual(expected)
     expect(nodes.filter(({ rejection }) => rejection?.plugin !== 'NodeAffinity').map(({ name }) => name)).toEqual(
       expected,
     )
   })
 
   it('blame only the label that fails', () => {
-    const { labels } = getChart({ nodeSelector: { disk: 'ssd', gpus: '4' } }, 'required')
-    expect(labels!.nodes[0]!.labels).toEqual([
+    const { nodes } = getChart({ nodeSelector: { disk: 'ssd', gpus: '4' } }, 'required')
+    expect(nodes[0]!.requiredLabels!.labels).toEqual([
       { name: 'disk', value: 'ssd', isDeciding: false },
       { name: 'gpus', isDeciding: true },
     ])

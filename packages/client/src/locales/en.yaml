@@ -98,14 +98,16 @@ scene:
       with: '{share} with {pod}'
       the-pod: the pod
       pinned: pinned here
-      only-fit: the only fit
+      only-fit: only one that fits
+      alone: alone
+      room: '{leaders, plural, =0 {fuller} =1 {emptiest} other {just as empty}}'
       replicas: '{count, plural, one {a replica} other {# replicas}}'
       both-free: '{length, select, long {CPU {cpu} free, memory {memory}} other {CPU {cpu}, RAM {memory}}}'
       random: random pick
       equal: just as good
       no-taint: no taint to avoid
       fewer-pods: '{count, plural, =0 {no {selector} pod} other {fewer {selector} pods}}'
-      fewer-replicas: '{count, plural, =0 {alone} other {fewer replicas}}'
+      fewer-replicas: '{count, plural, =0 {no other replica} other {fewer replicas}}'
       fuller: '{resource, select, cpu {less CPU free} memory {less memory free} other {fuller}}'
       emptier: '{rank, select, first {emptiest} other {emptier}}, but {reason}'
       better: '{plugin, select, NodeResourcesBalancedAllocation {better balanced} PodTopologySpread {spreads better} TaintToleration {fewer taints} NodeAffinity {preferred} InterPodAffinity {better neighbours} ImageLocality {less to pull} other {more points}}'
@@ -137,9 +139,9 @@ scene:
     kubelet-stage:
       filter: Admit
       bind: Run
+    would-wait: On a real cluster, a gated pod waits
     may-differ: A real cluster may decide differently
     ignored: 'Ignored: {names}'
-    elsewhere: elsewhere
     unchecked: '{effect} ignored'
     already-has: '{rival} already has {pods}'
     avoided-pods: '{count, plural, one {{form, select, vowel {an} other {a}}} other {#}} {form, select, unnamed {matching} other {{app}}} {count, plural, one {pod} other {pods}}{topology, select, node {} other { in its {topology}}}'

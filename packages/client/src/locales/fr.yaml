@@ -98,13 +98,15 @@ scene:
       the-pod: le pod
       pinned: épinglé ici
       only-fit: seul à convenir
+      alone: seul
+      room: '{leaders, plural, =0 {plus rempli} =1 {le plus libre} other {aussi libre}}'
       replicas: '{count, plural, one {un réplica} other {# réplicas}}'
       both-free: '{length, select, long {libre : CPU {cpu}, mémoire {memory}} other {CPU {cpu}, RAM {memory}}}'
       random: tiré au sort
       equal: à égalité
       no-taint: aucun taint à éviter
       fewer-pods: '{count, plural, =0 {aucun pod {selector}} other {moins de pods {selector}}}'
-      fewer-replicas: '{count, plural, =0 {seul} other {moins de réplicas}}'
+      fewer-replicas: '{count, plural, =0 {aucun autre réplica} other {moins de réplicas}}'
       fuller: '{resource, select, cpu {moins de CPU libre} memory {moins de mémoire libre} other {plus rempli}}'
       emptier: '{rank, select, first {le plus libre} other {plus libre}}, mais {reason}'
       better: '{plugin, select, NodeResourcesBalancedAllocation {mieux équilibré} PodTopologySpread {répartit mieux} TaintToleration {moins de taints} NodeAffinity {préféré} InterPodAffinity {meilleurs voisins} ImageLocality {moins à télécharger} other {plus de points}}'
@@ -135,9 +137,9 @@ scene:
     kubelet-stage:
       filter: Admettre
       bind: Lancer
+    would-wait: Sur un vrai cluster, un tel pod attend
     may-differ: Le résultat réel peut être différent
     ignored: 'Ignoré : {names}'
-    elsewhere: ailleurs
     unchecked: '{effect} ignoré'
     already-has: '{rival} héberge déjà {pods}'
     avoided-pods: '{count, plural, one {un pod} other {# pods}} {form, select, unnamed {à éviter} other {{app}}}{topology, select, node {} other { (même {topology})}}'

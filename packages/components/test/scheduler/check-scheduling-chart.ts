@@ -179,10 +179,11 @@ export function checkJars({ chart, drawing, record }: DrawnStep): void {
   // Its outline is the part's first element. In a crowded jar, it shares a block with the replica below it.
   const isSolid = (marks: string) => !/^<[^>]*stroke-dasharray/.test(marks)
   const holders = listNodesWith(({ id, marks }) => id.endsWith(`/pod/${chart.pod.name}`) && isSolid(marks))
+  const listsPod = (marks: string) => /\+\d/.test(marks) || marks.includes(`, ${chart.pod.name}`)
   const isShared =
-    isBound && listNodesWith(({ id, marks }) => id.includes('/pod/') && /\+\d/.test(marks)).includes(record.nodeName)
+    isBound && listNodesWith(({ id, marks }) => id.includes('/pod/') && listsPod(marks)).includes(record.nodeName)
   const hasLeft = ({ id, marks }: StepDrawing['parts'][number]) =>
-    id.includes('/pod/') && marks.includes('line-through') && !isSolid(marks)
+    id.includes('/pod/') && marks.includes('stroke-dasharray="3 5"')
 
   if (holders.length > 0 || !isShared) expect(holders).toEqual(isBound ? [record.nodeName] : [])
   expect(listNodesWith(hasLeft)).toEqual(isBound && record.preemption ? [record.nodeName] : [])

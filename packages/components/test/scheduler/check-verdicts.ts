@@ -65,7 +65,7 @@ const CLAIMS: [RegExp, Check][] = [
     },
   ],
   [
-    /^emptie(?:r|st)/,
+    /^emptie(?:r|st), but/,
     (step, node) =>
       expect(getPoints(node, 'NodeResourcesFit')).toBeGreaterThan(getPoints(getWinner(step), 'NodeResourcesFit')),
   ],
@@ -78,7 +78,17 @@ const CLAIMS: [RegExp, Check][] = [
     /^would preempt/,
     ({ record }, { name }) => expect(record.decision.preemption!.candidates.map(({ node }) => node)).toContain(name),
   ],
-  [/^alone/, (step, node) => expect(listPods(step, node).filter(({ isReplica }) => isReplica)).toEqual([])],
+  [
+    /^emptiest$|just as empty/,
+    ({ record }, node) =>
+      expect(getPoints(node, 'NodeResourcesFit')).toBe(
+        Math.max(...record.decision.nodes.map(other => getPoints(other, 'NodeResourcesFit'))),
+      ),
+  ],
+  [
+    /^alone|no other replica/,
+    (step, node) => expect(listPods(step, node).filter(({ isReplica }) => isReplica)).toEqual([]),
+  ],
   [/^([\w-]+) is here/, (step, node, pod) => expect(listPods(step, node).map(({ name }) => name)).toContain(pod)],
   [
     /^has zone=(\S+)$/,

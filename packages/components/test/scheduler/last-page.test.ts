@@ -10,7 +10,8 @@ import scene from '../../src/scheduler/scheduler-decision.ts'
 import { drawInEnglish } from '../chart-timing.ts'
 import { readPart } from './check-scheduling-chart.ts'
 import { createNodes, PREFERRING_REPLICAS } from './course-inputs.ts'
-import { createAntiAffinity, createDeployment, createSpec, HOSTNAME } from './scheduler-inputs.ts'
+import { createAntiAffinity, createDeployment, createPod, createSpec, HOSTNAME } from './scheduler-inputs.ts'
+import { GPU } from './scheduler-manifests.ts'
 
 const SSD = { labels: { disk: 'ssd' } }
 const GPU_TAINT = { taints: ['gpu:NoSchedule'] }
@@ -79,6 +80,54 @@ describe('the last page', () => {
     ],
   ])('says: %s', (caption, input, parts) => {
     expect(readLastPage(input)).toMatchObject({ caption, ...parts })
+  })
+
+  it('shows no share where no pod requests anything', () => {
+    const pods = [{ name: 'db', node: 'n1' }]
+    const page = readLastPage({ nodes: createNodes({}, {}), pods, pod: createPod('web', createSpec({})) })
+
+    expect(page).toMatchObject({ 'n1/verdict': 'fuller', 'n2/verdict': 'emptiest' })
+  })
+
+  it('credits no toleration that a rejected node has too, and has a cell for each free GPU', () => {
+    const nodes = createNodes({}, { ...GPU_TAINT, [GPU]: 1 }, { ...GPU_TAINT, [GPU]: 5 })
+    const { parts } = drawInEnglish(playScene(scene, { nodes, pod: { ...TOLERANT, [GPU]: 2 } })).at(-1)!
+    const findPart = (id: string) => parts.find(part => part.id === id)!
+
+    expect(findPart('n3/verdict').marks).toContain('only one that fits')
+    expect(['n1', 'n2', 'n3'].map(node => findPart(`${node}/free`).marks.split('<rect').length - 1)).toEqual([0, 1, 3])
+    expect(findPart('n1').h).toBeLessThan(findPart('n2').h)
+  })
+
+  it('has the heaviest preference first', () => {
+    const preferredDuringSchedulingIgnoredDuringExecution = [1, 50].map(weight => ({
+      weight,
+      preference: { matchExpressions: [{ key: `label-${weight}`, operator: 'In', values: ['yes'] }] },
+    }))
+    const pod = { affinity: { nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution } } }
+
+    expect(readLastPage({ nodes: createNodes({}, {}), pod }).pod).toMatch(/label-50=yes .* label-1=yes/)
+  })
+
+  it('names a preferred affinity that decided as much as the free room', () => {
+    const podAffinityTerm = { topologyKey: 'zone', labelSelector: { matchLabels: { app: 'db' } } }
+    const podAffinity = { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, podAffinityTerm }] }
+    const nodes = createNodes(...['a', 'a', 'b'].map(zone => ({ labels: { zone } })))
+    const pods = [{ name: 'db', node: 'n1', cpu: 2 }]
+
+    expect(readLastPage({ nodes, pods, pod: { cpu: 1, affinity: { podAffinity } } }).caption).toBe(
+      'B goes to n2, which is near more of the preferred pods than n3.',
+    )
+  })
+
+  it('says that a gated pod would wait', () => {
+    const pod = createPod('web', { ...createSpec({}), schedulingGates: [{ name: 'example.org/quota' }] })
+    expect(readLastPage({ pod }).ignored).toBe('Ignored: schedulingGates. On a real cluster, a gated pod waits')
+  })
+
+  it('has whole GiB beside a request in MiB', () => {
+    const nodes = createNodes({ memory: '1Gi' }, { memory: '16Gi' })
+    expect(readLastPage({ nodes, pod: { memory: '512Mi' } })['n2/labels']).toBe('16 GiB')
   })
 
   it('says what a binding is in the talk’s example', () => {

@@ -26,10 +26,9 @@ export function upgradeSchedulingFrame(frame: SceneFrame, _: number, frames: rea
 
 /** Until 0.13.0, only the steps that compare labels had them. */
 function addLabels(chart: SchedulingChart, frames: readonly SceneFrame[]): SchedulingChart {
-  const [required, preferred] = ['required', 'preferred'].map(
-    stage =>
-      frames.flatMap(({ chart }) => (chart?.type === 'scheduling' && chart.stage === stage ? [chart] : []))[0]?.labels,
-  )
+  const charts = frames.flatMap(frame => (frame.chart?.type === 'scheduling' ? [frame.chart] : []))
+  const required = chart.target ? chart.labels : charts.find(({ stage }) => stage === 'required')?.labels
+  const preferred = charts.find(({ stage }) => stage === 'preferred')?.labels
   if (chart.nodes.some(node => node.requiredLabels ?? node.preferredLabels) || !(required ?? preferred)) return chart
 
   const labelRules = chart.pod.labelRules ?? [...(required?.rules ?? []), ...(preferred?.rules ?? [])]

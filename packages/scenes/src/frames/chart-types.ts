@@ -98,8 +98,8 @@ export interface Victims {
   /** Whether `names` lists all of them, some or none. */
   kind: 'named' | 'mixed' | 'unnamed'
   names: string
-  /** How much of the node's resource they request. */
-  requested: number
+  /** How much of the node's resource they request. Only scenes that list no `occupants` set it. */
+  requested?: number
   /** Why the node was ruled out before. */
   rejection?: Rejection
 }
@@ -265,7 +265,7 @@ export interface SchedulingChart {
   pod: IncomingPod
   nodes: readonly CandidateNode[]
   podRules?: readonly PodRule[]
-  /** For the stages `required` and `preferred`. */
+  /** Scenes until 0.13.0 set it, instead of each node's `requiredLabels` and `preferredLabels`. */
   labels?: LabelComparison
   /** The score plugins that give points. Empty if the scheduler skipped scoring. */
   plugins: readonly ScorePlugin[]

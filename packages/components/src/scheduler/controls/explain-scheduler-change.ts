@@ -1,8 +1,8 @@
 /** Says what a viewer's last change did to the scheduler's decision, by comparing the frames before and after it. */
-import type { CandidateNode, Phrase, SceneFrame, SchedulingChart } from '#scenes/frames'
+import type { Phrase, SceneFrame, SchedulingChart } from '#scenes/frames'
 import type { ControlState, SchedulerOptions } from '#scenes/slide'
 import { getUncutName } from '../script/scheduler-filters.ts'
-import { getChosenNode, getPoints, listShownPlugins } from '../script/scheduler-plugins.ts'
+import { findDecidingAdvantage, getChosenNode } from '../script/scheduler-plugins.ts'
 import { formatTaintKey, getSettings, parseChange } from './scheduler-settings.ts'
 
 /** The step in which a replica is bound, or stays Pending. */
@@ -38,16 +38,6 @@ function describeChange(options: SchedulerOptions, state: ControlState, pod: str
   return createPhrase(name, { pod, value, count: Number(value) || 1 })
 }
 
-/** Names the plugin that gave the winner its largest lead. */
-function describeLead(chart: SchedulingChart, winner: CandidateNode, rival: CandidateNode): Phrase {
-  const getLead = (plugin: string) => getPoints(winner, plugin) - getPoints(rival, plugin)
-  const [plugin] = listShownPlugins(chart)
-    .map(({ name }) => name)
-    .sort((a, b) => getLead(b) - getLead(a))
-
-  return { key: 'scene.chart.advantage', params: { plugin: plugin!, rival: getUncutName(rival) } }
-}
-
 /** Returns undefined if the change itself is the reason, because it rules out the node that won before. */
 function explainWin(chart: SchedulingChart, formerWinner?: string): Phrase | undefined {
   const winner = chart.nodes.find(({ name }) => name === chart.chosen)
@@ -67,8 +57,10 @@ function explainWin(chart: SchedulingChart, formerWinner?: string): Phrase | und
   }
 
   const rival = former?.score ? former : runnerUp
-  if (rival) return describeLead(chart, winner, rival)
-  return chart.plugins.length === 0 ? createPhrase('only') : undefined
+  if (!rival) return chart.plugins.length === 0 ? createPhrase('only') : undefined
+
+  const plugin = findDecidingAdvantage({ ...chart, nodes: [winner, rival] })?.plugin
+  return plugin ? { key: 'scene.chart.advantage', params: { plugin, rival: getUncutName(rival) } } : undefined
 }
 
 /** Returns the step that shows the effect of the last change, and its caption. */

@@ -11,7 +11,7 @@ const UNMODELLED_FIELDS = {
   resourceClaims:
     "isn't modelled, so every node counts as having the devices. Request them as nvidia.com/gpu or similar",
   runtimeClassName: "isn't modelled. Add the RuntimeClass's overhead, nodeSelector and tolerations to the pod",
-  schedulingGates: 'a gated pod waits. It is scheduled as if its gates had been removed',
+  schedulingGates: 'a gated pod waits, but this one is scheduled as if it had no gates. With "commands", it waits',
   schedulingGroup: "isn't modelled, so the pod is scheduled on its own",
 }
 

@@ -88,9 +88,11 @@ export function describeFit(t: Translate, chart: SchedulingChart, node: Candidat
   const index = podRules.findIndex(({ kind, isRequired }) => kind === 'podAffinity' && isRequired)
   const nearby = index < 0 ? [] : describeNearbyPods(t, podRules[index]!, node.ruleResults![index]!)
   const labels = node.requiredLabels?.isMatch ? describeRequiredLabels(t, node, true).slice(0, -1) : []
-  const tolerated = node.taint?.outcome === 'tolerated' ? [t('jar.tolerated')] : []
 
+  // A toleration doesn't set the node apart from another whose taint is tolerated too.
   const isOnly = stage !== 'filter' && nodes.length > 1 && nodes.every(other => other === node || other.rejection)
+  const tolerated = nodes.filter(({ taint }) => taint?.outcome === 'tolerated')
+  const toleration = tolerated.includes(node) && (!isOnly || tolerated.length === 1) ? [t('jar.tolerated')] : []
 
-  return [...nearby, ...tolerated, ...labels, t(isOnly ? 'jar.only-fit' : 'jar.fits')]
+  return [...nearby, ...toleration, ...labels, ...(isOnly ? [t('jar.only-fit')] : []), t('jar.fits')]
 }

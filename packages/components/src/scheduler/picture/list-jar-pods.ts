@@ -30,7 +30,7 @@ function listOccupants({ t, node }: JarContext): readonly NodePod[] {
   if (!victims) return pods
 
   const name = t('victims', { kind: victims.kind, names: victims.names })
-  return [...pods, { name, amount: victims.requested, priority: 0, isMatch: false, isVictim: true }]
+  return [...pods, { name, amount: victims.requested ?? 0, priority: 0, isMatch: false, isVictim: true }]
 }
 
 function describeAmount({ t, resource }: JarContext, amount: number): Pick<JarPod, 'amount' | 'amountText'> {

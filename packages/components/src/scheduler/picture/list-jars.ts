@@ -7,7 +7,7 @@ import { getDomain, getRejection, NODE_UNSCHEDULABLE, stripPrefix } from '../scr
 import { listTellingResources } from '../script/scheduler-plugins.ts'
 import { listJarPods } from './list-jar-pods.ts'
 import { listResources } from './select-resources.ts'
-import { formatLabel, formatTaint } from './text.ts'
+import { formatAmount, formatLabel, formatTaint } from './text.ts'
 import { describeVerdict } from './verdicts.ts'
 
 export interface JarScene {
@@ -74,7 +74,7 @@ function simplifyJar(t: Translate, chart: SchedulingChart, node: CandidateNode, 
   if (!jar.isChosen && !chart.laterPods?.some(pod => pod.node === node.name))
     return { ...jar, verdict: { ...jar.verdict!, isWide: towersOverNeighbours(chart, node) } }
 
-  return { ...jar, isChosen: false, verdict: { kind: 'passed', texts: [t('jar.fewer-replicas', { count: 0 })] } }
+  return { ...jar, isChosen: false, verdict: { kind: 'passed', texts: [t('jar.alone')] } }
 }
 
 export function listJars(t: Translate, chart: SchedulingChart, { charts, resources }: JarScene): Jar[] {
@@ -97,7 +97,7 @@ export function listJars(t: Translate, chart: SchedulingChart, { charts, resourc
       capacity: resource && {
         resource: resource.name,
         amount: resource.allocatable,
-        text: t('quantity', { unit: resource.unit, count: resource.allocatable }),
+        text: formatAmount(t, resource.unit, resource.allocatable),
       },
       pods: listJarPods({ t, chart, node, resource, colours }),
       lids: listLids(t, chart, node),

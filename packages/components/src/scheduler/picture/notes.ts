@@ -37,11 +37,10 @@ export function listNotes(t: Translate, { nodes, stage, target, ignored }: Sched
   const notes: Note[] = []
 
   if (hidden.length > 0) notes.push({ id: 'summary', texts: [t(isFiltered ? 'more-filtered' : 'more-nodes', params)] })
-  if (ignored)
-    notes.push({
-      id: 'ignored',
-      texts: listNameTexts(ignored).map(names => `${t('ignored', { names })}. ${t('may-differ')}`),
-    })
+  if (ignored) {
+    const effect = t(ignored.includes('schedulingGates') ? 'would-wait' : 'may-differ')
+    notes.push({ id: 'ignored', texts: listNameTexts(ignored).map(names => `${t('ignored', { names })}. ${effect}`) })
+  }
 
   return notes
 }

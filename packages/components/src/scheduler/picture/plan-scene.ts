@@ -125,7 +125,7 @@ function fitJars(
 function createPlan(canvas: ChartCanvas, charts: SchedulingChart[]): ScenePlan {
   const { t, width, isPortrait } = canvas
   const first = charts[0]!
-  const tables = isBrief(first) ? undefined : charts.map(chart => createTable(canvas, chart, charts))
+  const tables = isBrief(first) ? undefined : charts.map(chart => createTable(canvas, chart))
 
   const cardLeft = isPortrait ? CANVAS_MARGIN : STAGES.width + STAGES.arrowLength
   const cardTop = isPortrait ? STAGES.height + PORTRAIT.arrowLength : CANVAS_MARGIN

@@ -19,8 +19,8 @@ import {
   wrapAnywhere,
   wrapFittingText,
 } from '#scenes/charts'
-import { drawHexagonPod } from '#scenes/jars'
-import { createCross, createPath, getColour, getHexagonPathData, ink, paper, red, soft } from '#scenes/shapes'
+import { drawHexagonPod, drawInlineVerdict } from '#scenes/jars'
+import { getColour, ink, paper, red, soft } from '#scenes/shapes'
 import { getTargetLabel, getUncutName, isAdmission } from '../script/scheduler-filters.ts'
 import { isBoundTo } from '../script/scheduler-plugins.ts'
 import { describeRequests, listBlockingRules, listPodRules } from './pod-rules.ts'
@@ -45,8 +45,8 @@ export interface CardContent {
 export const STRIP_HEIGHT = 44
 
 const ROW = { height: 23, baseline: 29, padding: 10, gap: 20, firstGap: 6 }
-const HEXAGON = { w: 30, h: 34, iconRadius: 13, gap: 8 }
-const FIELD = { height: 32, margin: 6, padding: 8, prefix: 'nodeName: ', crossWidth: 26 }
+const HEXAGON = { w: 30, h: 34, gap: 8 }
+const FIELD = { height: 32, margin: 6, padding: 8, prefix: 'nodeName: ' }
 const FIELD_STYLE = { mono: true, size: 20, weight: 600 }
 const POD_STYLE = { weight: 700, fill: getColour('kubelet') }
 const RULE_STYLE = { size: 19, weight: 600, fill: ink }
@@ -156,12 +156,9 @@ export function layOutCard(
 /** A longer name than one letter is beside the hexagon, which is then only an icon. */
 function drawHexagon(x: number, y: number, name: string): Shape[] {
   const { w, h } = HEXAGON
-  if (name.length > 1)
-    return [
-      createPath(getHexagonPathData(x + w / 2, y + STRIP_HEIGHT / 2, HEXAGON.iconRadius), { fill: POD_STYLE.fill }),
-    ]
+  const box = createBox(x, y + (STRIP_HEIGHT - h) / 2, w, h)
 
-  return drawHexagonPod(createBox(x, y + (STRIP_HEIGHT - h) / 2, w, h), { id: name, texts: [name], state: 'trial' })
+  return drawHexagonPod(box, { id: name, texts: [name.length > 1 ? '' : name], state: 'trial' })
 }
 
 /** A name that is too long loses its start, because names differ at their end. */
@@ -174,14 +171,8 @@ function drawNodeName(box: Box, node: string, prefix = FIELD.prefix): Shape[] {
 }
 
 function drawFailure(box: Box, text: string): Shape[] {
-  const style = { weight: 700, fill: red, maxWidth: box.w - FIELD.crossWidth - FIELD.padding }
-  const left = box.x + (box.w - FIELD.crossWidth - Math.min(style.maxWidth, measureLabel(text, style))) / 2
-
-  return [
-    fillBox(box, { r: 6, fill: paper, stroke: red, width: 2 }),
-    ...createCross(left + 10, box.y + box.h / 2),
-    createLabel(left + FIELD.crossWidth, box.y + box.h / 2 + 7, text, style),
-  ]
+  const border = fillBox(box, { r: 6, fill: paper, stroke: red, width: 2 })
+  return [border, ...drawInlineVerdict('failed', [text, 'Failed'], box)]
 }
 
 function drawField(canvas: ChartCanvas, chart: SchedulingChart, box: Box): void {

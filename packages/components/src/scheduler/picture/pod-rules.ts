@@ -10,7 +10,7 @@ import {
   VOLUME_BINDING,
 } from '../script/scheduler-filters.ts'
 import { NODE_AFFINITY, RESOURCES_FIT, TAINT_TOLERATION } from '../script/scheduler-plugins.ts'
-import { listResources } from './select-resources.ts'
+import { hasRequests, listResources } from './select-resources.ts'
 import { formatAmount, formatTaint, listNameTexts } from './text.ts'
 
 export interface RuleText {
@@ -49,23 +49,31 @@ function describePodRule(t: Translate, { podRules }: SchedulingChart, rule: PodR
   }
 }
 
+/** The heaviest preference comes first, because the card may have no room for the others. */
 function describeLabelRules(t: Translate, rules: readonly LabelRule[]): RuleText[] {
-  const hasSeveralPreferences = rules.filter(({ source }) => source === 'preferred').length > 1
+  const required = rules.filter(({ source }) => source !== 'preferred')
+  const preferred = rules.filter(rule => !required.includes(rule)).sort((a, b) => b.weight! - a.weight!)
+  const listTexts = (rule: LabelRule) =>
+    [preferred.length > 1 ? rule.weight! : 0, 0].map(weight =>
+      t('rule.prefers', { labels: formatTerms(t, rule), weight }),
+    )
 
-  return rules.map(rule => {
-    const labels = formatTerms(t, rule)
-    const name = rule.source === 'nodeSelector' ? rule.source : 'nodeAffinity'
-    if (rule.source !== 'preferred') return { id: NODE_AFFINITY, texts: [t('rule.needs', { what: labels }), name] }
-
-    const weight = hasSeveralPreferences ? rule.weight! : 0
-    return { id: 'preferred', texts: [t('rule.prefers', { labels, weight }), name] }
-  })
+  return [
+    ...required.map(rule => ({
+      id: NODE_AFFINITY,
+      texts: [
+        t('rule.needs', { what: formatTerms(t, rule) }),
+        rule.source === 'required' ? 'nodeAffinity' : rule.source,
+      ],
+    })),
+    ...preferred.map(rule => ({ id: 'preferred', texts: listTexts(rule) })),
+  ]
 }
 
-/** Such as `2 CPUs, 1 GiB`. For a pod that requests nothing, the score assumes a request. */
-export function describeRequests(t: Translate, { nodes, stage }: SchedulingChart): string[] {
+/** Such as `2 CPUs, 1 GiB`. */
+export function describeRequests(t: Translate, { nodes }: SchedulingChart): string[] {
   const requested = listResources(nodes[0]!).filter(({ name, request }) => name !== 'pods' && request > 0)
-  if (requested.length === 0) return stage === 'score' ? [t('rule.assumed')] : []
+  if (requested.length === 0) return []
 
   const amounts = requested.map(({ name, unit, request }) => {
     const quantity = formatAmount(t, unit, request)
@@ -76,9 +84,10 @@ export function describeRequests(t: Translate, { nodes, stage }: SchedulingChart
   return listNameTexts(amounts)
 }
 
-/** The rules that the author wrote. Requests aren't among them. */
+/** The rules that the author wrote, and the request that the score assumes for a pod without one. */
 export function listPodRules(t: Translate, chart: SchedulingChart): RuleText[] {
-  const { pod, podRules = [] } = chart
+  const { pod, podRules = [], stage, nodes } = chart
+  const isAssumed = stage === 'score' && pod.requests === '' && hasRequests(nodes)
   const { labelRules = [], volumeRules = [], tolerations = [], priority, preemptionPolicy } = pod
   const createRule = (id: string, texts: string[]): RuleText => ({ id, texts })
   const tolerated = tolerations.map(text => text.replace(RE_EXISTS, '') || t('rule.every-taint'))
@@ -91,6 +100,7 @@ export function listPodRules(t: Translate, chart: SchedulingChart): RuleText[] {
     ...(tolerations.length > 0 ? [createRule('tolerations', listTolerations())] : []),
     ...(priority ? [createRule('priority', [t('rule.priority', { priority })])] : []),
     ...(preemptionPolicy === 'Never' ? [createRule('preemptionPolicy', [t('rule.never-preempts')])] : []),
+    ...(isAssumed ? [createRule('assumed', [t('rule.assumed')])] : []),
   ]
 }
 

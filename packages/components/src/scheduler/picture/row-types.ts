@@ -29,8 +29,6 @@ export interface Row {
 
 export interface FilterRow extends Row {
   plugin: string
-  /** Which of the plugin's rules it is, if there are several kinds. */
-  cause?: string
   /** The rows that lead up to it, if there is room for them. */
   details?: readonly Row[]
 }

@@ -2,65 +2,48 @@
 import type { ChartCanvas } from '#scenes/charts'
 import type { CandidateNode, SchedulingChart } from '#scenes/frames'
 import type { FailureMessage } from './failure.ts'
-import type { Cell, FilterRow, Row } from './row-types.ts'
+import type { Cell, Row } from './row-types.ts'
 import type { Translate } from './text.ts'
-import { getRejection, isAdmission } from '../script/scheduler-filters.ts'
-import { getVictimPriority, hasLowestVictims, isBoundTo, RESOURCES_FIT } from '../script/scheduler-plugins.ts'
+import { isAdmission } from '../script/scheduler-filters.ts'
+import { getVictimPriority, hasLowestVictims, isBoundTo } from '../script/scheduler-plugins.ts'
 import { wrapFailure } from './failure.ts'
-import { fitFilterRows, listFilterRows } from './filter-rows.ts'
+import { createVerdictCell, fitFilterRows, listFilterRows } from './filter-rows.ts'
 import { MAX_ROWS } from './row-types.ts'
 import { listScoreRows } from './score-rows.ts'
-import { createEligibilityRow, restrictRow } from './target-rows.ts'
 import { listNameTexts } from './text.ts'
+import { describeUntargeted, hasNoLowerPriority } from './verdicts.ts'
 
 export interface Table {
   rows: Row[]
   failure?: FailureMessage
 }
 
-export function createTable(canvas: ChartCanvas, chart: SchedulingChart, charts: readonly SchedulingChart[]): Table {
-  if (chart.target) return createTargetTable(canvas, chart)
-
+export function createTable(canvas: ChartCanvas, chart: SchedulingChart): Table {
   const { t } = canvas
+  const { target, stage } = chart
   if (isScored(chart)) return { rows: listScoreRows(t, chart) }
 
-  const labels = charts.find(({ stage }) => stage === 'required')?.labels
-  return createFilterTable(canvas, chart, listFilterRows(t, chart, labels), MAX_ROWS)
-}
-
-function createTargetTable(canvas: ChartCanvas, chart: SchedulingChart): Table {
-  const nodes = chart.nodes.filter(({ name }) => name === chart.target!.node)
+  const nodes = chart.nodes.filter(({ name }) => !target || name === target.node)
   if (nodes.length === 0) return { rows: [] }
 
-  // A failure's message replaces the controller's row.
-  const leading = isAdmission(chart) || chart.failure ? [] : [createEligibilityRow(canvas.t, chart)]
-  const filters = listFilterRows(canvas.t, { ...chart, nodes }, isAdmission(chart) ? chart.labels : undefined)
-  const table = createFilterTable(canvas, chart, filters, MAX_ROWS - leading.length)
-
-  return {
-    ...table,
-    rows: [...leading, ...table.rows.map(row => restrictRow(row, chart))],
-  }
-}
-
-function createFilterTable(canvas: ChartCanvas, chart: SchedulingChart, filters: FilterRow[], maxRows: number): Table {
-  const { t } = canvas
-
-  if (chart.nodes.some(node => node.victims)) {
-    const preemption = listPreemptionRows(t, chart)
-    const rows = fitFilterRows(t, filters, maxRows - preemption.length).map(row => withRetry(row, chart))
-    return { rows: [...rows, ...preemption] }
-  }
-
+  // A failure's message replaces the DaemonSet controller's row.
   const failure = chart.failure === undefined ? undefined : wrapFailure(canvas, chart.failure, chart.failureReason)
-  const rows = fitFilterRows(t, filters, maxRows - (failure?.rowCount ?? 0))
-  const isChecked = (row: Row) =>
-    chart.stage !== 'pending' && (chart.stage !== 'required' || row.id.startsWith('labels'))
+  const leading = target && !isAdmission(chart) && !failure ? [createEligibilityRow(t)] : []
+  const trailing = nodes.some(node => node.victims) ? listPreemptionRows(t, chart) : []
+  const count = MAX_ROWS - leading.length - trailing.length - (failure?.rowCount ?? 0)
 
-  return {
-    rows: rows.map(row => (isChecked(row) ? row : withoutVerdicts(row))),
-    failure,
+  const getCell = (row: Row, node: CandidateNode): Cell | undefined => {
+    if (!nodes.includes(node)) return undefined
+    if (stage === 'pending' || (stage === 'required' && row.id !== 'labels')) return getUncheckedCell(row, node)
+
+    // Once its victims have left, the nominated node passes the filters. Its earlier values no longer hold.
+    const cell = row.getCell(node)
+    return node.victims && isBoundTo(chart, node) ? cell?.state && createVerdictCell(true) : cell
   }
+  const filters = fitFilterRows(t, chart, listFilterRows(t, { ...chart, nodes }), count)
+  const rows = filters.map((row): Row => ({ ...row, getCell: node => getCell(row, node) }))
+
+  return { rows: [...leading, ...rows, ...trailing], failure }
 }
 
 export function isScored({ stage, plugins }: SchedulingChart): boolean {
@@ -68,20 +51,17 @@ export function isScored({ stage, plugins }: SchedulingChart): boolean {
 }
 
 /** Before a filter runs, its row is empty, unless it has a value that the node's jar may not show. */
-function withoutVerdicts(row: Row): Row {
-  const getCell = (node: CandidateNode): Cell | undefined => {
-    const texts = row.getValue?.(node) ?? []
-    return texts.length > 0 ? { texts, state: 'muted' } : undefined
-  }
-
-  return { ...row, getCell }
+function getUncheckedCell(row: Row, node: CandidateNode): Cell | undefined {
+  return row.getValue && { texts: row.getValue(node), state: 'muted' }
 }
 
-/** Once its victims have left, the nominated node passes the filters. Its earlier values no longer hold. */
-function withRetry(row: Row, chart: SchedulingChart): Row {
-  const getRetriedCell = (node: CandidateNode): Cell | undefined =>
-    row.getCell(node)?.state && { texts: [], state: 'passed' }
-  return { ...row, getCell: node => (isBoundTo(chart, node) ? getRetriedCell(node) : row.getCell(node)) }
+/** What the DaemonSet controller decides, before the scheduler sees a pod. */
+function createEligibilityRow(t: Translate): Row {
+  return {
+    id: 'eligible',
+    labels: ['long', 'short'].map(length => t('row.eligible', { length })),
+    getCell: node => createVerdictCell(!node.isIneligible, describeUntargeted(t, node)?.texts),
+  }
 }
 
 function listPreemptionRows(t: Translate, chart: SchedulingChart): Row[] {
@@ -92,9 +72,7 @@ function listPreemptionRows(t: Translate, chart: SchedulingChart): Row[] {
     if (victims.length > 0) return { texts: listNameTexts(victims.map(({ name }) => name ?? t('requested'))) }
     if (node.victims) return { texts: [t('victims', { kind: node.victims.kind, names: node.victims.names })] }
 
-    const hasLower = node.occupants?.some(({ priority }) => priority < (chart.pod.priority ?? 0)) ?? true
-    const isFull = getRejection(node)?.plugin === RESOURCES_FIT
-    return { texts: [t(isFull && !hasLower ? 'none-lower' : 'no-use'), t('none')], state: 'muted' }
+    return { texts: [t(hasNoLowerPriority(chart, node) ? 'none-lower' : 'no-use'), t('none')], state: 'muted' }
   }
 
   const getPriorityCell = (node: CandidateNode): Cell | undefined => {

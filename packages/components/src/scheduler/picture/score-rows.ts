@@ -1,5 +1,5 @@
 /** The rows of the scoring stages. The last one is the result of those above it. */
-import type { CandidateNode, LabelComparison, SchedulingChart, ScorePlugin } from '#scenes/frames'
+import type { CandidateNode, SchedulingChart, ScorePlugin } from '#scenes/frames'
 import type { Row } from './row-types.ts'
 import type { Translate } from './text.ts'
 import { PLUGIN_BY_RULE, stripPrefix } from '../script/scheduler-filters.ts'
@@ -13,17 +13,16 @@ import {
   RESOURCES_FIT,
   showsOnlyFreeShare,
 } from '../script/scheduler-plugins.ts'
-import { listLabelTexts } from './filter-rows.ts'
+import { listDecidingLabels } from './filter-verdicts.ts'
 import { MAX_ROWS } from './row-types.ts'
 
 type GetValue = (node: CandidateNode) => number
 
 /** A plugin's score before its weight. */
 const MAX_SCORE = 100
-const MAX_LABEL_ROWS = 2
 
 export function listScoreRows(t: Translate, chart: SchedulingChart): Row[] {
-  if (chart.stage === 'preferred') return listPreferenceRows(t, chart, chart.labels!)
+  if (chart.stage === 'preferred') return listPreferenceRows(t, chart)
   if (showsOnlyFreeShare(chart)) return [...listFreeShareRows(t, chart), createMeanRow(t, chart)]
   return listTotalRows(t, chart)
 }
@@ -61,28 +60,18 @@ function listFreeShareRows(t: Translate, chart: SchedulingChart): Row[] {
   return [createShareRow('cpu', node => node.score!.freeCpu), createShareRow('memory', node => node.score!.freeMemory)]
 }
 
-function listLabelRows(t: Translate, comparison: LabelComparison): Row[] {
-  const keys = comparison.nodes[0]!.labels.map(({ name }) => name)
-  const keyGroups = keys.length > MAX_LABEL_ROWS || keys.length === 0 ? [keys] : keys.map(key => [key])
-
-  return keyGroups.map((group): Row => ({
-    id: `preferred/${group.join()}`,
-    labels: [
-      group.length === 1
-        ? t('row.preferred-label', { name: stripPrefix(group[0]!) })
-        : t('plugin', { name: NODE_AFFINITY }),
-    ],
-    getCell({ name }) {
-      const { isMatch, labels } = comparison.nodes.find(node => node.name === name)!
-      const own = labels.filter(label => group.includes(label.name))
-      const met = own.filter(label => isMatch && label.isDeciding)
-      const isMet = group.length > 0 ? met.length > 0 : isMatch
-      return { texts: listLabelTexts(t, isMet ? met : own), state: isMet ? 'passed' : 'muted' }
-    },
-  }))
-}
-
-function listPreferenceRows(t: Translate, chart: SchedulingChart, comparison: LabelComparison): Row[] {
+function listPreferenceRows(t: Translate, chart: SchedulingChart): Row[] {
+  const keys = chart.nodes.find(node => node.preferredLabels)!.preferredLabels!.labels.map(({ name }) => name)
+  const heading =
+    keys.length === 1 ? t('row.preferred-label', { name: stripPrefix(keys[0]!) }) : t('plugin', { name: NODE_AFFINITY })
+  const labelRow: Row = {
+    id: 'preferred',
+    labels: [heading],
+    getCell: ({ preferredLabels }) => ({
+      texts: [...listDecidingLabels(t, preferredLabels), t(preferredLabels?.isMatch ? 'jar.matches' : 'jar.no-match')],
+      state: preferredLabels?.isMatch ? 'passed' : 'muted',
+    }),
+  }
   const weightRow: Row = {
     id: 'weights',
     labels: [t('row.weights')],
@@ -90,7 +79,7 @@ function listPreferenceRows(t: Translate, chart: SchedulingChart, comparison: La
   }
   const hasWeights = chart.nodes.some(({ score }) => score?.affinityWeight !== undefined)
   const sumRow = createSumRow('affinity', [t('row.affinity-points')], chart, node => getPoints(node, NODE_AFFINITY))
-  return [...listLabelRows(t, comparison), ...(hasWeights ? [weightRow] : []), sumRow]
+  return [labelRow, ...(hasWeights ? [weightRow] : []), sumRow]
 }
 
 /** The plugins whose points differ most have rows of their own, and the others share one. */

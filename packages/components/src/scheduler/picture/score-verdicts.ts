@@ -1,15 +1,17 @@
 /** Says in a few words why a feasible node won or lost. */
-import type { CandidateNode, PodRule, SchedulingChart } from '#scenes/frames'
+import type { CandidateNode, SchedulingChart } from '#scenes/frames'
 import type { JarVerdict } from '#scenes/jars'
 import type { Translate } from './text.ts'
 import { PLUGIN_BY_RULE } from '../script/scheduler-filters.ts'
 import {
+  countMatches,
   countReplicas,
   findDecidingAdvantage,
   getChosenNode,
   getFreeShare,
   getPoints,
   listFeasibleNodes,
+  listLeaders,
   listShownPlugins,
   listTellingResources,
   NODE_AFFINITY,
@@ -20,12 +22,19 @@ import {
   TOPOLOGY_SPREAD,
 } from '../script/scheduler-plugins.ts'
 import { describeNearbyPods, listDecidingLabels } from './filter-verdicts.ts'
+import { hasRequests } from './select-resources.ts'
 import { formatLabel, listNameTexts } from './text.ts'
 
 type Words = Omit<JarVerdict, 'kind'>
 
 /** One share if it tells the result, and otherwise both. It is named unless the jar shows it. */
 export function describeFreeShare(t: Translate, chart: SchedulingChart, node: CandidateNode, drawn?: string): Words {
+  // The shares then come only from the requests that the score assumes, which no jar shows.
+  if (!hasRequests(chart.nodes)) {
+    const leaders = listLeaders(chart.nodes, [{ name: RESOURCES_FIT, weight: 1 }])
+    return { texts: [t('jar.room', { leaders: leaders.includes(node) ? leaders.length : 0 })] }
+  }
+
   const telling = listTellingResources(chart)
   const resource = telling.find(name => name === drawn) ?? telling[0]
   const format = (name: string) => t('percent', { value: getFreeShare(node, name) })
@@ -46,34 +55,24 @@ function describeOtherLabels(t: Translate, node: CandidateNode, winner: Candidat
   return differing?.length ? listNameTexts(differing.map(label => formatLabel(t, label))) : []
 }
 
-function countPods({ ruleResults }: CandidateNode, index: number): number {
-  return ruleResults![index]!.pods.length
-}
-
-/** The index of a preferred rule of this plugin that one node meets better than the other, or -1. */
-function findBetterRule(
-  rules: readonly PodRule[],
-  plugin: string,
-  better: CandidateNode,
-  worse: CandidateNode,
-): number {
-  return rules.findIndex(({ kind, isRequired }, index) => {
-    const lead = countPods(better, index) - countPods(worse, index)
+/** The index of a preferred rule of this plugin that the winner meets better than the node, or -1. */
+function findBetterRule(chart: SchedulingChart, plugin: string, worse: CandidateNode): number {
+  return (chart.podRules ?? []).findIndex(({ kind, isRequired }, index) => {
+    const lead = countMatches(getChosenNode(chart), index) - countMatches(worse, index)
     return !isRequired && PLUGIN_BY_RULE[kind] === plugin && (kind === 'podAffinity' ? lead > 0 : lead < 0)
   })
 }
 
 /** What the winner has, that gave it more of a plugin's points than the rival. */
 function describeStrength(t: Translate, chart: SchedulingChart, plugin: string, rival: CandidateNode): string[] {
-  const { podRules = [] } = chart
   const winner = getChosenNode(chart)
-  const index = findBetterRule(podRules, plugin, winner, rival)
-  const rule = podRules[index]
+  const index = findBetterRule(chart, plugin, rival)
+  const rule = chart.podRules?.[index]
 
   if (plugin === NODE_AFFINITY) return listDecidingLabels(t, winner.preferredLabels)
   if (plugin === TAINT_TOLERATION && winner.taint?.outcome !== 'discourages') return [t('jar.no-taint')]
   if (rule?.kind === 'podAffinity') return describeNearbyPods(t, rule, winner.ruleResults![index]!)
-  if (rule) return [t('jar.fewer-pods', { count: countPods(winner, index), selector: rule.selector })]
+  if (rule) return [t('jar.fewer-pods', { count: countMatches(winner, index), selector: rule.selector })]
   if (plugin !== TOPOLOGY_SPREAD || countReplicas(winner) >= countReplicas(rival)) return []
 
   return [t('jar.fewer-replicas', { count: countReplicas(winner) })]
@@ -81,14 +80,13 @@ function describeStrength(t: Translate, chart: SchedulingChart, plugin: string, 
 
 /** What a node has, that gave it fewer of a plugin's points than the winner. */
 function describeWeakness(t: Translate, chart: SchedulingChart, plugin: string, node: CandidateNode): string[] {
-  const { podRules = [] } = chart
   const winner = getChosenNode(chart)
-  const index = findBetterRule(podRules, plugin, winner, node)
-  const rule = podRules[index]
+  const index = findBetterRule(chart, plugin, node)
+  const rule = chart.podRules?.[index]
 
   if (plugin === NODE_AFFINITY) return describeOtherLabels(t, node, winner)
   if (rule?.kind === 'podAffinity')
-    return [t('jar.fewer-pods', { count: countPods(node, index), selector: rule.selector })]
+    return [t('jar.fewer-pods', { count: countMatches(node, index), selector: rule.selector })]
   if (rule) return describeNearbyPods(t, rule, node.ruleResults![index]!)
   if (![TOPOLOGY_SPREAD, POD_AFFINITY].includes(plugin) || countReplicas(node) <= countReplicas(winner)) return []
 

@@ -13,6 +13,11 @@ export function listResources({ resources, resource }: CandidateNode): readonly 
   return resources ?? [resource]
 }
 
+/** Whether the pod, or any that runs, requests something. */
+export function hasRequests(nodes: readonly CandidateNode[]): boolean {
+  return nodes.flatMap(listResources).some(({ name, request, requested }) => name !== 'pods' && request + requested > 0)
+}
+
 function listShortages(nodes: readonly CandidateNode[]): string[] {
   return nodes.flatMap(node => parseShortages(getRejection(node)))
 }
@@ -25,8 +30,7 @@ function findMostFrequent(names: readonly string[]): string | undefined {
 /** Where every node has room: whether requests choose among them, or there is nothing else to show. */
 function isDecidedByRequests(charts: readonly SchedulingChart[]): boolean {
   const first = charts[0]!
-  const isRequested = ({ name, request, requested }: NodeResource) => name !== 'pods' && request + requested > 0
-  if (first.target || !first.nodes.flatMap(listResources).some(isRequested)) return false
+  if (first.target || !hasRequests(first.nodes)) return false
 
   const deciding = findDecidingAdvantage(first)?.plugin
   if (deciding === BALANCED_ALLOCATION || !isEqualOnAllNodes(first.nodes, RESOURCES_FIT)) return true

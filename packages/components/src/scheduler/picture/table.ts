@@ -16,20 +16,17 @@ import {
   LINE_HEIGHT,
   measureLabel,
   pickFittingText,
-  served,
   wrapFittingText,
 } from '#scenes/charts'
-import { createCross, createPath, createTick, faint, ink, paper, raised, red, round, soft } from '#scenes/shapes'
+import { drawInlineVerdict } from '#scenes/jars'
+import { createPath, faint, ink, paper, raised, red, round, soft } from '#scenes/shapes'
 import { findRejectionCause, stripPrefix } from '../script/scheduler-filters.ts'
 import { drawFailure } from './failure.ts'
 import { isScored } from './rows.ts'
-import { pickLargeText } from './text.ts'
 import { ACCENT, CANVAS_MARGIN, DIVIDER_STYLE, FAILURE_TINT, ON_ACCENT } from './theme.ts'
 import { getRowTime } from './timing.ts'
 
 const CELL = { marginX: 3, marginY: 2, padding: 1.5, radius: 6, baseline: 7 }
-const ICON = { radius: 10, gap: 4, tickSize: 10 }
-const ICON_WIDTH = 2 * ICON.radius + ICON.gap
 const PILL_PADDING = 12
 const SUM_STYLE = { size: 22, weight: 700 }
 const SUM_LINE = { stroke: ink, width: 2 }
@@ -44,15 +41,11 @@ export function drawTable(canvas: ChartCanvas, chart: SchedulingChart, table: Ta
   for (const [index, row] of table.rows.entries()) {
     drawHeading(canvas, row, layout.getRowBox(layout.headings, table, index))
 
-    const boxes = lanes.map(lane => insetCell(layout.getRowBox(lane.cells, table, index)))
-    const cells = matchWording(
-      lanes.map(lane => row.getCell(findNode(lane))),
-      boxes[0]!.w,
-    )
-
-    for (const [at, cell] of cells.entries()) {
-      const motion = fadeIn(getRowTime(chart, index))
-      if (cell) canvas.add(`${lanes[at]!.name}/row/${row.id}`, boxes[at]!, createCell(row, cell, boxes[at]!), motion)
+    for (const lane of lanes) {
+      const cell = row.getCell(findNode(lane))
+      const box = insetCell(layout.getRowBox(lane.cells, table, index))
+      if (cell)
+        canvas.add(`${lane.name}/row/${row.id}`, box, createCell(row, cell, box), fadeIn(getRowTime(chart, index)))
     }
   }
 
@@ -76,18 +69,6 @@ function drawLaneLabel(canvas: ChartCanvas, node: CandidateNode, { name, label }
       maxWidth: label.w,
     }),
   ])
-}
-
-/** If one cell of a row has no room for its fullest wording, none uses it. */
-function matchWording(cells: readonly (Cell | undefined)[], width: number): (Cell | undefined)[] {
-  const canShorten = ({ texts }: Cell) => texts.length > 1
-  const isTooWide = ({ texts, state }: Cell) => {
-    const iconWidth = state === 'passed' || state === 'failed' ? ICON_WIDTH : 0
-    return measureLabel(texts[0]!, { weight: 650 }) > width - iconWidth - 2 * CELL.padding
-  }
-  if (!cells.some(cell => cell && canShorten(cell) && isTooWide(cell))) return [...cells]
-
-  return cells.map(cell => (cell && canShorten(cell) ? { ...cell, texts: cell.texts.slice(1) } : cell))
 }
 
 function insetCell({ x, y, w, h }: Box): Box {
@@ -114,13 +95,15 @@ function drawHeading(canvas: ChartCanvas, { id, labels, isDeciding, isQuiet, isS
 }
 
 function createCell(row: Row, { texts, state, share }: Cell, box: Box): Shape[] {
-  if (state === 'passed' || state === 'failed') return createVerdict(box, texts, state === 'passed')
+  if (state === 'passed') return drawInlineVerdict(state, texts, box)
+  if (state === 'failed')
+    return [fillBox(box, { r: CELL.radius, fill: FAILURE_TINT }), ...drawInlineVerdict(state, texts, box)]
 
   const isBest = state === 'best'
   const style: LabelStyle = { ...(row.isSum && SUM_STYLE), ...(isBest && { weight: 700 }) }
   if (share !== undefined) style.weight = 650
 
-  const text = pickLargeText(texts, box.w - 2 * CELL.padding, style)
+  const text = pickFittingText(texts, box.w - 2 * CELL.padding, style)
   if (isBest) {
     const width = Math.min(box.w, measureLabel(text, style) + 2 * PILL_PADDING)
     const pill = createBox(box.x + (box.w - width) / 2, box.y, width, box.h)
@@ -138,29 +121,6 @@ function createCell(row: Row, { texts, state, share }: Cell, box: Box): Shape[] 
     ...(share > 0 ? [bar] : []),
     centreLabel(box, text, style),
   ]
-}
-
-/** A tick or a cross, and the value beside it. */
-function createVerdict(box: Box, texts: readonly string[], isPassed: boolean): Shape[] {
-  const maxWidth = box.w - ICON_WIDTH - 2 * CELL.padding
-  const style: LabelStyle = isPassed ? { maxWidth, fill: served } : { maxWidth, weight: 650, fill: red }
-  const text = pickLargeText(texts.length > 0 ? texts : [''], maxWidth, style)
-
-  // A whole word says more than a cross beside half of it.
-  const tint = fillBox(box, { r: CELL.radius, fill: FAILURE_TINT })
-  const minWidth = measureLabel(text, { ...style, size: 18 })
-  if (!isPassed && minWidth > maxWidth && minWidth <= maxWidth + ICON_WIDTH)
-    return [tint, centreLabel(box, text, { ...style, maxWidth: maxWidth + ICON_WIDTH })]
-
-  const width = text ? ICON_WIDTH + Math.min(maxWidth, measureLabel(text, style)) : 2 * ICON.radius
-  const left = round(box.x + (box.w - width) / 2)
-  const x = left + ICON.radius
-  const y = box.y + box.h / 2
-  const label = text ? [createLabel(left + ICON_WIDTH, y + CELL.baseline, text, style)] : []
-  if (!isPassed) return [tint, ...createCross(x, y, ICON.radius + 1), ...label]
-
-  const disc = createBox(left, y - ICON.radius, 2 * ICON.radius, 2 * ICON.radius)
-  return [fillBox(disc, { r: ICON.radius, fill: served }), createTick(x, y, paper, ICON.tickSize), ...label]
 }
 
 /** Why a node has no scores, in the scheduler's terms. */

@@ -1,21 +1,19 @@
 /** Fits the scheduling chart's names and reasons, whose length the author and the scheduler decide. */
-import type { ChartCanvas, LabelStyle } from '#scenes/charts'
+import type { ChartCanvas } from '#scenes/charts'
 import type { ComparedNode, NodeTaint } from '#scenes/frames'
-import { measureLabel, pickFittingText } from '#scenes/charts'
 import { dropHash } from '../script/label-pods.ts'
 import { stripPrefix } from '../script/scheduler-filters.ts'
 
 export type Translate = ChartCanvas['t']
 
-/** Like `pickFittingText`, but prefers a shorter text to smaller type. */
-export function pickLargeText(texts: readonly string[], maxWidth: number, style: LabelStyle = {}): string {
-  return texts.find(text => text && measureLabel(text, style) <= maxWidth) ?? pickFittingText(texts, maxWidth, style)
-}
+const MIB_PER_GIB = 1024
 
-/** A fraction of a CPU is in millicores, as in a manifest. `isBare` leaves out any other unit. */
-export function formatAmount(t: ChartCanvas['t'], unit: string, count: number, isBare = false): string {
+/** As in a manifest, a fraction of a CPU is in millicores, and whole GiB aren't in MiB. */
+export function formatAmount(t: Translate, unit: string, count: number): string {
   if (unit === 'cpu' && !Number.isInteger(count)) return `${Math.round(count * 1000)}m`
-  return isBare ? t('number', { value: count }) : t('quantity', { unit, count })
+  if (unit === 'MiB' && count > 0 && count % MIB_PER_GIB === 0) return formatAmount(t, 'GiB', count / MIB_PER_GIB)
+
+  return t('quantity', { unit, count })
 }
 
 export function formatTaint({ name, value }: NodeTaint): string {

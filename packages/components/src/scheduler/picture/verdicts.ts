@@ -57,7 +57,7 @@ export function describeVerdict(
 }
 
 /** No filter runs on it, but a DaemonSet's controller may have left it out. */
-function describeUntargeted(t: Translate, node: CandidateNode): JarVerdict | undefined {
+export function describeUntargeted(t: Translate, node: CandidateNode): JarVerdict | undefined {
   if (!node.isIneligible) return undefined
 
   const lacksLabels = node.requiredLabels?.isMatch === false
@@ -105,8 +105,14 @@ function describePreemption(
   const priority = getVictimPriority(node)
   if (priority !== undefined) return { kind: 'failed', texts: [t('jar.would-preempt', { priority }), ...rejection] }
 
-  const hasLower = node.occupants?.some(pod => pod.priority < (chart.pod.priority ?? 0)) ?? true
-  const isFull = getRejection(node)?.plugin === RESOURCES_FIT && Boolean(node.occupants?.length)
-  const explained = isFull && !hasLower ? rejection.map(reason => `${reason}, ${t('none-lower')}`) : []
+  const explained = hasNoLowerPriority(chart, node) ? rejection.map(reason => `${reason}, ${t('none-lower')}`) : []
   return { kind: 'failed', texts: [...explained, ...rejection] }
+}
+
+/** Whether the node is full of pods that this one may not preempt. */
+export function hasNoLowerPriority({ pod }: SchedulingChart, node: CandidateNode): boolean {
+  const priorities = node.occupants?.map(({ priority }) => priority) ?? []
+  const isFull = getRejection(node)?.plugin === RESOURCES_FIT && priorities.length > 0
+
+  return isFull && Math.min(...priorities) >= (pod.priority ?? 0)
 }

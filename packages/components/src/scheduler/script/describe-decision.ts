@@ -74,7 +74,6 @@ function restrictToTarget(
     ...chart,
     target,
     failureReason,
-    labels,
     pod: daemonSet ? { ...chart.pod, tolerations, labelRules: listLabelRules(daemonSet.template) } : chart.pod,
     nodes: chart.nodes.map((node, index) => ({
       ...node,
@@ -163,18 +162,11 @@ export function applyPreemption(
   const partialKind = names.length > 0 ? 'mixed' : 'unnamed'
   const kind = names.length === victims.length ? 'named' : partialKind
 
-  const nodes = chart.nodes.map((node): CandidateNode => {
-    if (node.name !== nominatedNode) return node
-
-    const { name } = node.resource
-    const amount = victims.reduce((sum, { pod }) => sum + getRequest(pod, name), 0)
-    const requested = convertAmount(retry.decision, name, amount)
-    return {
-      ...node,
-      rejection: undefined,
-      victims: { kind, names: names.join(', '), requested, rejection: node.rejection },
-    }
+  const nominate = ({ rejection, ...node }: CandidateNode): CandidateNode => ({
+    ...node,
+    victims: { kind, names: names.join(', '), rejection },
   })
+  const nodes = chart.nodes.map(node => (node.name === nominatedNode ? nominate(node) : node))
 
   return { ...chart, nodes, chosen: retry.decision.chosen }
 }

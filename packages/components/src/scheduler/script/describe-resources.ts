@@ -55,17 +55,6 @@ function describeAmounts(decision: SchedulingDecision, nodeName: string, name: s
   }
 }
 
-/** The request that the first caption names. Undefined if the pod has none. */
-export function describeMainRequest(
-  decision: SchedulingDecision,
-): { name: string; unit: string; count: number } | undefined {
-  const requested = listRequestedResources(decision)
-  const name = requested.find(resource => resource === selectMainResource(decision)) ?? requested[0]
-  if (!name) return undefined
-
-  return { name, unit: getUnit(decision, name).name, count: convertAmount(decision, name, decision.request[name]) }
-}
-
 /** The sum over the pod's containers, such as `cpu 500m, memory 1Gi`. */
 export function formatRequests(decision: SchedulingDecision): string {
   const names = listRequestedResources(decision)

@@ -2,6 +2,7 @@
 import type { CandidateNode, Phrase } from '#scenes/frames'
 import type { DecisionChart } from './describe-decision.ts'
 import { stripPrefix } from './scheduler-filters.ts'
+import { countMatches } from './scheduler-plugins.ts'
 
 const RE_ONE_LABEL = /^[\w./-]+=([\w.-]+)$/
 const RE_VOWEL = /^[aeio]/i
@@ -12,11 +13,9 @@ export function describeAvoidedPods(
   node: CandidateNode,
   other?: CandidateNode,
 ): Phrase | undefined {
-  const countPods = (candidate: CandidateNode | undefined, index: number): number =>
-    candidate?.ruleResults?.[index]?.pods.length ?? 0
   const ruleIndex = podRules.findIndex(
     ({ kind, isRequired }, index) =>
-      kind === 'podAntiAffinity' && !isRequired && countPods(node, index) > countPods(other, index),
+      kind === 'podAntiAffinity' && !isRequired && countMatches(node, index) > countMatches(other, index),
   )
   if (ruleIndex < 0) return undefined
 
@@ -29,7 +28,7 @@ export function describeAvoidedPods(
     params: {
       app,
       form: app ? initial : 'unnamed',
-      count: countPods(node, ruleIndex),
+      count: countMatches(node, ruleIndex),
       topology: stripPrefix(topologyKey),
     },
   }

@@ -1,12 +1,12 @@
 /** Sums up a decision in one caption, because a PDF without steps has only that page. */
-import type { LabelComparison, Phrase, Text } from '#scenes/frames'
+import type { Phrase, Text } from '#scenes/frames'
 import type { DecisionChart } from './describe-decision.ts'
 import type { RejectionCause } from './scheduler-filters.ts'
 import { explainRejections, explainVerdicts } from './explain-rejections.ts'
-import { describeUnmetPreference, describeVictims, describeWin } from './explain-win.ts'
+import { describePreemption, describeUnmetPreference, describeWin } from './explain-win.ts'
 import { getCaptionName } from './label-pods.ts'
 import { findRejectionCause, getUncutName, stripPrefix } from './scheduler-filters.ts'
-import { getChosenNode, hasLowestVictims, NODE_AFFINITY } from './scheduler-plugins.ts'
+import { getChosenNode, NODE_AFFINITY } from './scheduler-plugins.ts'
 
 /** How many reasons fit in the caption's two lines. */
 const MAX_REASONS = { short: 3, long: 2 }
@@ -15,21 +15,14 @@ const MAX_LABELS_LENGTH = 40
 /** A caption has room for one more clause if the names of the pod and of two nodes take at most this. */
 const MAX_NAMES_LENGTH = 36
 
-/** `labels` compares the nodes with what the pod requires. */
-export function explainBinding(chart: DecisionChart, labels?: LabelComparison): Phrase {
+export function explainBinding(chart: DecisionChart): Phrase {
   const { victims, taint } = getChosenNode(chart)
 
-  if (victims) {
-    return createPhrase(chart, 'preempted', {
-      priority: chart.pod.priority ?? 0,
-      victims: describeVictims(victims),
-      outcome: hasLowestVictims(chart) ? 'lowest' : '',
-    })
-  }
+  if (victims) return createPhrase(chart, 'preempted', describePreemption(chart))
   if (chart.target) return createPhrase(chart, 'pinned')
   if (chart.nodes.length === 1) return createPhrase(chart, 'single', { taint: taint?.outcome ?? 'none' })
 
-  return chart.plugins.length === 0 ? explainOnlyCandidate(chart, labels) : explainBestScore(chart)
+  return chart.plugins.length === 0 ? explainOnlyCandidate(chart) : explainBestScore(chart)
 }
 
 function getNames(chart: DecisionChart): { pod: Text; node: string } {
@@ -52,8 +45,8 @@ function listCauses(chart: DecisionChart): RejectionCause[] {
   return chart.nodes.flatMap(node => findRejectionCause(chart, node) ?? [])
 }
 
-function explainOnlyCandidate(chart: DecisionChart, comparison: LabelComparison | undefined): Phrase {
-  const labels = comparison && formatUniqueLabels(chart, comparison)
+function explainOnlyCandidate(chart: DecisionChart): Phrase {
+  const labels = formatUniqueLabels(chart)
   if (labels) return createPhrase(chart, 'labelled', { labels })
 
   // A clause about a toleration or about other pods is twice as long as the rest.
@@ -80,15 +73,17 @@ function explainBestScore(chart: DecisionChart): Phrase {
 }
 
 /** Returns the winner's labels, such as `disktype=ssd`, if every other node is ruled out for lack of them. */
-function formatUniqueLabels({ nodes, chosen }: DecisionChart, comparison: LabelComparison): string | undefined {
+function formatUniqueLabels({ nodes, chosen }: DecisionChart): string | undefined {
   if (nodes.some(node => node.name !== chosen && node.rejection?.plugin !== NODE_AFFINITY)) return undefined
 
-  const deciding = comparison.nodes.find(({ name }) => name === chosen)!.labels.filter(label => label.isDeciding)
-  if (deciding.some(({ value }) => value === undefined)) return undefined
+  const deciding = getChosenNode({ nodes, chosen }).requiredLabels?.labels.filter(label => label.isDeciding)
+  if (!deciding || deciding.some(({ value }) => value === undefined)) return undefined
 
   // A rule may also select by the node's name.
-  const holders = comparison.nodes.filter(({ labels }) =>
-    deciding.every(({ name, value }) => labels.some(label => label.name === name && label.value === value)),
+  const holders = nodes.filter(({ requiredLabels }) =>
+    deciding.every(({ name, value }) =>
+      requiredLabels!.labels.some(label => label.name === name && label.value === value),
+    ),
   )
   const text = deciding.map(({ name, value }) => `${stripPrefix(name)}=${value}`).join(', ')
   return holders.length === 1 && text.length <= MAX_LABELS_LENGTH ? text : undefined

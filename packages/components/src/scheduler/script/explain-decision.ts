@@ -1,21 +1,27 @@
 /** Chooses the steps and captions that explain a recorded scheduling decision. */
-import type { LabelComparison, Phrase, SchedulingChart } from '#scenes/frames'
+import type { Phrase, SchedulingChart } from '#scenes/frames'
 import type { Snapshot } from '#scenes/script'
 import type { DecisionChart } from './describe-decision.ts'
 import type { RecordedPod } from './record-scheduling.ts'
-import { comparePreferredLabels, compareRequiredLabels } from './compare-labels.ts'
 import { applyPreemption, describeRecord } from './describe-decision.ts'
-import { describeMainRequest } from './describe-resources.ts'
+import { selectMainResource } from './describe-resources.ts'
 import { explainBinding } from './explain-binding.ts'
 import { explainRejections, explainVerdicts } from './explain-rejections.ts'
-import { describeSpreading, describeUnmetPreference, describeVictims, describeWin, getNodeName } from './explain-win.ts'
+import {
+  describePreemption,
+  describeSpreading,
+  describeUnmetPreference,
+  describeVictims,
+  describeWin,
+  getNodeName,
+} from './explain-win.ts'
 import { findRejectionCause, getTargetLabel, getUncutName, isAdmission } from './scheduler-filters.ts'
 import {
   getChosenNode,
   getMaxPoints,
-  hasLowestVictims,
   isBrief,
   isEqualOnAllNodes,
+  listFeasibleNodes,
   listLeaders,
   NODE_AFFINITY,
   RESOURCES_FIT,
@@ -115,7 +121,9 @@ function createDecidingStep({ notified }: RecordedPod, caption: Caption, chart: 
 }
 
 function explainPending({ decision, notified }: RecordedPod, chart: DecisionChart): Step {
-  const { name = 'none', unit = 'cpu', count = 0 } = describeMainRequest(decision) ?? {}
+  const requested = chart.nodes[0]!.resources!.filter(({ name, request }) => name !== 'pods' && request > 0)
+  const main = requested.find(({ name }) => name === selectMainResource(decision)) ?? requested[0]
+  const { name = 'none', unit = 'cpu', request: count = 0 } = main ?? {}
   const quantity = { key: 'scene.chart.quantity', params: { unit, count } }
   const resource = name.replace('ephemeral-', '')
   const rule = findWrittenRule(chart)
@@ -142,32 +150,28 @@ function explainFilters(record: RecordedPod, chart: DecisionChart): Step[] {
   const params = { count, ...explainVerdicts(chart, FILTER_REASONS) }
 
   return [
-    ...explainLabels(record, chart, 'required', compareRequiredLabels(record.pod, record.nodes)),
+    ...explainLabels(record, chart, 'required'),
     createDecidingStep(record, { caption: 'filter', params }, { ...chart, stage: 'filter' }),
   ]
 }
 
-function explainLabels(
-  record: RecordedPod,
-  chart: DecisionChart,
-  stage: 'required' | 'preferred',
-  labels: LabelComparison | undefined,
-): Step[] {
-  if (!labels) return []
+function explainLabels(record: RecordedPod, chart: DecisionChart, stage: 'required' | 'preferred'): Step[] {
+  const nodes = stage === 'required' ? chart.nodes : listFeasibleNodes(chart.nodes)
+  const compared = nodes.flatMap(node => node[`${stage}Labels`] ?? [])
+  if (compared.length === 0) return []
 
-  const count = labels.nodes.filter(node => node.isMatch).length
+  const count = compared.filter(node => node.isMatch).length
   const best = getMaxPoints(chart.nodes, NODE_AFFINITY)
   const isEqual = stage === 'preferred' && count > 0 && isEqualOnAllNodes(chart.nodes, NODE_AFFINITY)
   const params = { count, best, outcome: isEqual ? 'equal' : 'different' }
 
-  return [createDecidingStep(record, { caption: stage, params }, { ...chart, stage, labels })]
+  return [createDecidingStep(record, { caption: stage, params }, { ...chart, stage })]
 }
 
 function explainScores(record: RecordedPod, chart: DecisionChart, points: boolean): Step[] {
   const plugins = chart.plugins.filter(({ name }) => name === RESOURCES_FIT)
   const leaders = listLeaders(chart.nodes, plugins)
-  const feasibleNodes = record.nodes.filter((_, index) => chart.nodes[index]!.score)
-  const preferences = explainLabels(record, chart, 'preferred', comparePreferredLabels(record.pod, feasibleNodes))
+  const preferences = explainLabels(record, chart, 'preferred')
 
   const isTied = record.decision.best.length > 1
   const isExplained = !isTied && preferences.length === 0 && leaders.length === 1 && leaders[0]!.name === chart.chosen
@@ -175,12 +179,11 @@ function explainScores(record: RecordedPod, chart: DecisionChart, points: boolea
 
   // If no other score follows, the mean is left for the next step.
   const defersMean = hasTotals && chart.decidingPlugins?.every(({ name }) => name === RESOURCES_FIT)
-  const shownPlugins = defersMean ? [] : plugins
   const params = { node: getNodeName(leaders[0]!), outcome: defersMean ? 'open' : '' }
   const freeShares = createDecidingStep(
     record,
     { caption: leaders.length > 1 ? 'free-tied' : 'free', params },
-    { ...chart, stage: 'score', plugins, decidingPlugins: chart.decidingPlugins && shownPlugins },
+    { ...chart, stage: 'score', plugins, decidingPlugins: chart.decidingPlugins && plugins },
   )
   if (!hasTotals) return [freeShares]
 
@@ -190,7 +193,7 @@ function explainScores(record: RecordedPod, chart: DecisionChart, points: boolea
 }
 
 function explainOutcome(record: RecordedPod, chart: DecisionChart, summarizes: boolean): Step[] {
-  const { decision, pod, preemption, nodeName, written } = record
+  const { decision, preemption, nodeName, written } = record
   if (!nodeName) {
     return [
       {
@@ -203,9 +206,8 @@ function explainOutcome(record: RecordedPod, chart: DecisionChart, summarizes: b
   }
 
   const finalChart = preemption ? applyPreemption(chart, preemption) : chart
-  const winner = getChosenNode(finalChart)
-  const node = getUncutName(winner)
-  const summary = summarizes ? explainBinding(finalChart, compareRequiredLabels(pod, record.nodes)) : ''
+  const node = getUncutName(getChosenNode(finalChart))
+  const summary = summarizes ? explainBinding(finalChart) : ''
   const binding: Step = {
     caption: 'bound',
     params: { node, outcome: summary && 'explained', summary },
@@ -214,12 +216,7 @@ function explainOutcome(record: RecordedPod, chart: DecisionChart, summarizes: b
   }
   if (!preemption) return [binding]
 
-  const params = {
-    node,
-    priority: pod.spec.priority ?? 0,
-    victims: describeVictims(winner.victims!),
-    outcome: hasLowestVictims(finalChart) ? 'lowest' : '',
-  }
+  const params = { node, ...describePreemption(finalChart) }
   return [
     { caption: 'preempt', params, chart: { ...finalChart, stage: 'preempt' }, snapshot: preemption.evicted },
     binding,

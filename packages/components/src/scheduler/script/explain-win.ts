@@ -6,10 +6,12 @@ import { describeAvoidedPods } from './explain-anti-affinity.ts'
 import { getCaptionName } from './label-pods.ts'
 import { getUncutName } from './scheduler-filters.ts'
 import {
+  countMatches,
   countReplicas,
   findDecidingAdvantage,
   getChosenNode,
   getPoints,
+  hasLowestVictims,
   isBrief,
   listFeasibleNodes,
   listLeaders,
@@ -71,6 +73,11 @@ export function describeVictims({ kind, names }: Victims): Phrase {
   return { key: 'scene.chart.victims', params: { kind, names } }
 }
 
+export function describePreemption(chart: DecisionChart): Params {
+  const victims = describeVictims(getChosenNode(chart).victims!)
+  return { priority: chart.pod.priority ?? 0, victims, outcome: hasLowestVictims(chart) ? 'lowest' : '' }
+}
+
 /** Returns undefined unless spreading kept the pod away from its replicas. */
 export function describeSpreading(chart: DecisionChart): Params | undefined {
   const winner = getChosenNode(chart)
@@ -120,9 +127,8 @@ function explainAdvantage(chart: DecisionChart, advantage: Advantage, subject: T
 /** Names what the winner has and the rival lacks, or else the plugin. */
 function findCause(chart: DecisionChart, plugin: string, rival: CandidateNode): string {
   const winner = getChosenNode(chart)
-  const countPods = ({ ruleResults }: CandidateNode, index: number) => ruleResults![index]!.pods.length
   const isNearer = chart.podRules?.some(
-    ({ kind }, index) => kind === 'podAffinity' && countPods(winner, index) > countPods(rival, index),
+    ({ kind }, index) => kind === 'podAffinity' && countMatches(winner, index) > countMatches(rival, index),
   )
 
   // The jars usually show CPU, so the audience can't see this difference.

@@ -7,6 +7,7 @@ export const TAINT_TOLERATION = 'TaintToleration'
 export const TOPOLOGY_SPREAD = 'PodTopologySpread'
 export const NODE_AFFINITY = 'NodeAffinity'
 export const POD_AFFINITY = 'InterPodAffinity'
+const AFFINITIES = [NODE_AFFINITY, POD_AFFINITY]
 
 /** The nodes that passed every filter plugin. */
 export function listFeasibleNodes(nodes: readonly CandidateNode[]): CandidateNode[] {
@@ -107,7 +108,11 @@ export function findDecidingAdvantage(chart: Omit<SchedulingChart, 'stage'>): Ad
 
   // A further replica raises another question: why not the node that won before?
   const overEarlierWinners = advantages.filter(({ rival }) => countReplicas(rival) > countReplicas(winner))
-  const relevant = overEarlierWinners.length > 0 ? overEarlierWinners : advantages
+  const candidates = overEarlierWinners.length > 0 ? overEarlierWinners : advantages
+
+  // An affinity without which the node wouldn't win alone says more than the room that it has.
+  const affinities = candidates.filter(({ plugin, rivalLead }) => AFFINITIES.includes(plugin) && rivalLead >= 0)
+  const relevant = candidates[0]?.plugin === RESOURCES_FIT && affinities.length > 0 ? affinities : candidates
 
   return relevant
     .filter(({ plugin }) => plugin === relevant[0]!.plugin)
@@ -116,6 +121,11 @@ export function findDecidingAdvantage(chart: Omit<SchedulingChart, 'stage'>): Ad
 
 export function countReplicas({ replicas = [] }: CandidateNode): number {
   return replicas.length
+}
+
+/** How many pods the rule with this index finds in the node's domain. */
+export function countMatches(node: CandidateNode | undefined, ruleIndex: number): number {
+  return node?.ruleResults?.[ruleIndex]?.pods.length ?? 0
 }
 
 function compareNodes(winner: CandidateNode, rival: CandidateNode, plugin: string): Advantage | undefined {

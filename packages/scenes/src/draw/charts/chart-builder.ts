@@ -87,6 +87,7 @@ export interface LabelStyle {
   fill?: string
   anchor?: 'middle' | 'end'
   mono?: boolean
+  struck?: boolean
   /** A wider label is set smaller, and then shortened in the middle. */
   maxWidth?: number
 }

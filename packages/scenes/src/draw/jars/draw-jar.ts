@@ -1,6 +1,6 @@
 /** Draws one jar in one step. Lengths are in px. */
 import type { Box, Shape } from '../shapes.ts'
-import type { Jar, JarLayout, JarLid, JarPart, JarPlace, JarPod } from './jar-types.ts'
+import type { Jar, JarCapacity, JarLayout, JarLid, JarPart, JarPlace, JarPod } from './jar-types.ts'
 import type { BlockStack } from './stack-blocks.ts'
 import { createBox, fillBox, HIGHLIGHT } from '../charts/chart-builder.ts'
 import { centreLines, LINE_HEIGHT, pickFittingText } from '../charts/fit-text.ts'
@@ -8,7 +8,7 @@ import { createPath, edge, faint, getColour, ink, paper, round, soft } from '../
 import { DASH, drawBlockPod, drawHexagonPod } from './draw-pod.ts'
 import { drawChips } from './icons.ts'
 import { drawLabelLine, drawVerdict, layOutVerdict, NAME_STYLE, TEXT_MARGIN, wrapLabels, wrapName } from './jar-text.ts'
-import { JAR, measureTop } from './layout.ts'
+import { JAR, measureTop, MIN_UNIT } from './layout.ts'
 import { packHexagons } from './pack-hexagons.ts'
 import { NAMED_HEIGHT, stackBlocks } from './stack-blocks.ts'
 
@@ -40,7 +40,7 @@ function createPodPart(jar: Jar, pod: JarPod, box: Box, shapes: Shape[]): JarPar
   return { id: `${jar.id}/pod/${pod.id}`, role: 'pod', box, shapes, pod }
 }
 
-/** A cell for each free CPU, from the rim down, or else one for all that is free. */
+/** A cell for each free CPU or device, from the rim down, or else one for all that is free. */
 function drawFree(jar: Jar, place: JarPlace, free: BlockStack['free'], cells: JarLayout['cells']): JarPart[] {
   if (cells === 'none' && !jar.highlightsFree) return []
 
@@ -69,6 +69,12 @@ function drawFree(jar: Jar, place: JarPlace, free: BlockStack['free'], cells: Ja
   return [{ ...part, shapes }]
 }
 
+/** Devices, whose names have a domain, can be counted too. */
+function chooseJarCells({ resource, amount }: JarCapacity, height: number, { cells }: JarLayout): JarLayout['cells'] {
+  if (resource === 'cpu') return cells
+  return resource.includes('/') && height / amount >= MIN_UNIT.plain ? 'plain' : 'none'
+}
+
 function drawContents(jar: Jar, place: JarPlace, layout: JarLayout): JarPart[] {
   if (!jar.capacity) {
     const hexagons = packHexagons(jar.pods, place, layout.hexagons)
@@ -77,7 +83,7 @@ function drawContents(jar: Jar, place: JarPlace, layout: JarLayout): JarPart[] {
 
   const capacityHeight = getCapacityHeight(place)
   const { blocks, free, left } = stackBlocks(jar, capacityHeight)
-  const cells = jar.capacity.resource === 'cpu' ? layout.cells : 'none'
+  const cells = chooseJarCells(jar.capacity, capacityHeight, layout)
   const top = capacityHeight + measureTop(jar, capacityHeight)
   const outlines = left ? [{ pod: left, from: top - NAMED_HEIGHT + BLOCK.gap, height: NAMED_HEIGHT }] : []
 

@@ -23,7 +23,7 @@ function getPaint({ state, colour = DEFAULT_POD_COLOUR }: JarPod, isHexagon: boo
   const { solid, tint, on } = colour
   const createPaint = (shape: PodPaint['shape'], fill: string, weight = 700): PodPaint => ({
     shape: { width: 2.5, ...shape },
-    text: { fill, weight, size: weight === 700 ? 22 : 20 },
+    text: { fill, weight, size: weight === 700 ? 22 : 20, struck: state === 'leaving' },
   })
 
   switch (state) {
@@ -40,15 +40,6 @@ function getPaint({ state, colour = DEFAULT_POD_COLOUR }: JarPod, isHexagon: boo
     case 'left':
       return createPaint({ stroke: edge, width: 1.2, dash: '3 5' }, soft, 500)
   }
-}
-
-export function strikeOut(shapes: readonly Shape[]): Shape[] {
-  return shapes.map(shape => (shape.is === 'text' ? { ...shape, struck: true } : shape))
-}
-
-function drawName(box: Box, lines: readonly string[], { state }: JarPod, style: LabelStyle): Shape[] {
-  const labels = centreLines(box, lines, style)
-  return state === 'leaving' || state === 'left' ? strikeOut(labels) : labels
 }
 
 /** A hexagon that fills the box, with the pod's name in it. */
@@ -73,28 +64,32 @@ export function drawHexagonPod(box: Box, pod: JarPod): Shape[] {
   )
   const lines = candidates.find(candidate => candidate.every(fits)) ?? candidates.at(-1)!
 
-  return [outline, ...drawName(box, lines, pod, { ...text, maxWidth })]
+  return [outline, ...centreLines(box, lines.filter(Boolean), { ...text, maxWidth })]
 }
 
 /** The name, and the detail below it or after it, as far as they fit. */
 function drawBlockText(box: Box, pod: JarPod, detail: string | undefined, paint: PodPaint): Shape[] {
   const maxWidth = box.w - 2 * BLOCK.padding
-  const style = { ...paint.text, maxWidth, ...(box.h < LINE_HEIGHT + BLOCK.padding && { size: 18 }) }
-  const detailStyle = { ...style, size: 18, weight: 500 }
+  const style = {
+    ...paint.text,
+    maxWidth,
+    size: Math.max(18, Math.min(paint.text.size!, Math.floor(box.h) - BLOCK.padding)),
+  }
+  const detailStyle = { ...style, size: 18, weight: 500, struck: false }
   const lineCount = Math.floor(box.h / LINE_HEIGHT)
 
   if (lineCount < 2) {
     const detailed = detail && pod.state !== 'other' ? pod.texts.map(text => `${text} · ${detail}`) : []
-    return drawName(box, [pickFittingText([...detailed, ...pod.texts], maxWidth, style)], pod, style)
+    return centreLines(box, [pickFittingText([...detailed, ...pod.texts], maxWidth, style)], style)
   }
 
   const hasDetail = detail !== undefined && measureLabel(detail, detailStyle) <= maxWidth
   const lines = wrapFittingText(pod.texts, maxWidth, Math.min(2, lineCount - Number(hasDetail)), style)
-  if (!hasDetail) return drawName(box, lines, pod, style)
+  if (!hasDetail) return centreLines(box, lines, style)
 
   const detailBox = { ...box, y: box.y + (box.h + (lines.length - 1) * LINE_HEIGHT) / 2, h: LINE_HEIGHT }
   const nameBox = { ...box, h: box.h - LINE_HEIGHT }
-  return [...drawName(nameBox, lines, pod, style), ...centreLines(detailBox, [detail], detailStyle)]
+  return [...centreLines(nameBox, lines, style), ...centreLines(detailBox, [detail], detailStyle)]
 }
 
 /** With `isCounted`, it has an icon for each CPU instead of its amount. */

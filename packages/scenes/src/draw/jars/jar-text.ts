@@ -5,7 +5,6 @@ import type { Jar, JarLabel, JarLayout, JarVerdict } from './jar-types.ts'
 import { createLabel, measureLabel } from '../charts/chart-builder.ts'
 import { fitFontSize, LINE_HEIGHT, pickFittingText, wrapFittingText } from '../charts/fit-text.ts'
 import { createCross, createRect, createTick, getColour, ink, paper, red, round, served, soft } from '../shapes.ts'
-import { strikeOut } from './draw-pod.ts'
 import { drawTrophy } from './icons.ts'
 
 export const NAME_STYLE = { size: 22, weight: 700 }
@@ -16,6 +15,7 @@ const ACCENT = getColour('kube-scheduler')
 const VERDICT_COLOURS = { passed: served, failed: red, chosen: ACCENT, leading: ACCENT, neutral: soft }
 const VERDICT = { size: 22, figureSize: 30, figureGap: 4, figureRise: 6, wideShare: 1.5, padding: 5, baseline: 18 }
 const ICON = { radius: 11, width: 28, trophySize: 26 }
+const INLINE_SIZE = { min: 18, max: 19 }
 /** A column narrower than this may need a third line. */
 const NARROW_WIDTH = 150
 const LABEL = { size: 18, separator: ' · ', baseline: 17 }
@@ -62,10 +62,10 @@ function drawVerdictIcon(kind: JarVerdict['kind'], x: number, y: number): Shape[
 }
 
 export function drawVerdict(verdict: JarVerdict, box: Box): Shape[] {
-  const { lines, style, iconWidth, figureWidth, widths, width } = layOutVerdict(verdict, box.w)
+  const { lines, style, iconWidth, figureWidth, widths, width, height } = layOutVerdict(verdict, box.w)
   const left = box.x + (box.w - width) / 2
   const getLeft = (row: number) => left + iconWidth + (iconWidth ? 0 : (width - widths[row]!) / 2)
-  const top = box.y + box.h - VERDICT.padding - lines.length * LINE_HEIGHT
+  const top = box.y + (box.h + height) / 2 - VERDICT.padding - lines.length * LINE_HEIGHT
   const getBaseline = (row: number) => top + VERDICT.baseline + row * LINE_HEIGHT
 
   const figureStyle = { size: VERDICT.figureSize, weight: 700, fill: style.fill }
@@ -76,6 +76,15 @@ export function drawVerdict(verdict: JarVerdict, box: Box): Shape[] {
       line ? createLabel(getLeft(row) + (row === 0 ? figureWidth : 0), getBaseline(row), line, style) : [],
     ),
   ]
+}
+
+/** On one line, which may fill the box. If no text fits, the icon stands alone. */
+export function drawInlineVerdict(kind: JarVerdict['kind'], texts: readonly string[], box: Box): Shape[] {
+  const measure = (text: string, size: number) => measureLabel(text, { size, weight: 700 }) + ICON.width + 1
+  const text = texts.find(candidate => measure(candidate, INLINE_SIZE.min) <= box.w) ?? ''
+  const width = Math.min(box.w, measure(text, INLINE_SIZE.max)) + 2 * TEXT_MARGIN
+
+  return drawVerdict({ kind, texts: [text] }, { ...box, x: box.x + (box.w - width) / 2, w: width })
 }
 
 export function wrapName({ name }: Jar, columnWidth: number): string[] {
@@ -126,12 +135,12 @@ export function drawLabelLine(labels: readonly JarLabel[], box: Box): Shape[] {
   let left = box.x + (box.w - measureLabels(labels)) / 2
 
   return labels.flatMap((label, index) => {
-    const style: LabelStyle = { ...getLabelStyle(label), anchor: 'middle', maxWidth }
+    const style: LabelStyle = { ...getLabelStyle(label), anchor: 'middle', maxWidth, struck: label.isStruck }
     const width = measureLabels([label])
     const text = createLabel(left + width / 2, baseline, pickFittingText(label.texts, maxWidth, style), style)
-    const separator = createLabel(left - separatorWidth / 2, baseline, '·', { ...style, weight: 500 })
+    const separator = createLabel(left - separatorWidth / 2, baseline, '·', { ...style, weight: 500, struck: false })
 
     left += width + separatorWidth
-    return [...(index > 0 ? [separator] : []), ...(label.isStruck ? strikeOut([text]) : [text])]
+    return [...(index > 0 ? [separator] : []), text]
   })
 }

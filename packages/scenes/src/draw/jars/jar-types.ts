@@ -21,7 +21,7 @@ export interface Jar {
 }
 
 export interface JarCapacity {
-  /** Jars with the same resource share a scale. Only `cpu` has cells. */
+  /** Jars with the same resource share a scale. CPUs and devices have cells. */
   resource: string
   amount: number
   /** Such as `16 GiB`. It appears below the name if the cells can't be counted. */

@@ -20,8 +20,8 @@ export interface JarLayoutOptions {
 /** `padding` is the height that a jar has besides its capacity. */
 export const JAR = { maxWidth: 260, widthShare: 0.84, padding: 5, lidHeight: 28, nameMargin: 6 }
 const HEIGHT = { max: 260, maxUnscaled: 190, min: 30, readable: 60, smallest: 52, step: 2 }
-/** The least height of one CPU. */
-const MIN_UNIT = { plain: 10, icons: 17 }
+/** The least height of a cell. */
+export const MIN_UNIT = { plain: 10, icons: 17 }
 
 /** The heights of the jars' capacities. `unit` is that of one CPU, if all jars are to scale. */
 interface Scale {
@@ -43,10 +43,14 @@ function createScale(jars: readonly Jar[], tallest: number): Scale {
   const getShare = ({ capacity }: Jar) => (capacity ? capacity.amount / (getLargest(capacity.resource) || 1) : 1)
   const getNeeded = ({ pods }: Jar) => (pods.length > 1 ? 2 : 1) * NAMED_HEIGHT - JAR.padding
 
-  const isToScale = jars.every(jar => getShare(jar) === 1 || getShare(jar) * tallest >= getNeeded(jar))
+  const isToScale = jars.every(jar => [0, 1].includes(getShare(jar)) || getShare(jar) * tallest >= getNeeded(jar))
   const base = isToScale ? 0 : Math.min(HEIGHT.smallest, tallest)
-  const getHeight = (jar: Jar) =>
-    jar.capacity ? base + getShare(jar) * (tallest - base) : Math.min(tallest, HEIGHT.maxUnscaled)
+  const getHeight = (jar: Jar) => {
+    if (!jar.capacity) return Math.min(tallest, HEIGHT.maxUnscaled)
+
+    // Without any capacity, it only holds the name of a pod that requests none.
+    return jar.capacity.amount > 0 ? base + getShare(jar) * (tallest - base) : NAMED_HEIGHT - JAR.padding
+  }
 
   return {
     heights: new Map(jars.toReversed().map(jar => [jar.id, getHeight(jar)])),

@@ -36,12 +36,13 @@ function getMinHeight({ state }: JarPod): number {
   return state === 'other' ? MIN_HEIGHT : NAMED_HEIGHT
 }
 
-/** One pod that stands for several, such as `web-1 +2`. */
+/** One pod that stands for several, such as `web-1, web-2` or `web-1 +2`. */
 export function mergePods(pods: readonly JarPod[]): JarPod {
   const [first, ...others] = pods as [JarPod, ...JarPod[]]
   if (others.length === 0) return first
 
-  const texts = [...first.texts.map(text => `${text} +${others.length}`), `+${pods.length}`]
+  const names = pods.map(({ texts }) => texts[0]).join(', ')
+  const texts = [names, ...first.texts.map(text => `${text} +${others.length}`), `+${pods.length}`]
   return { ...first, texts, amount: sumAmounts(pods), amountText: undefined, detail: undefined }
 }
 

@@ -596,6 +596,7 @@ scenes:
       nodes: '{count, number} nodes'
     replacement: '{pod}, which replaces {replaced},'
     recreated: The new {pod}
+    ungated: '{pod}, no longer gated,'
     change:
       start: '{count, plural, =0 {No pod runs} one {One pod runs} other {# pods run}} on {nodes, plural, one {the node} other {the # nodes}}{count, plural, =0 { yet} other {}}.'
       none: No pod is added or removed, and no node changes.
@@ -653,9 +654,10 @@ scenes:
     outcome:
       budget: 'A disruption budget keeps {pods} on {node}: {up, number} of {total, number} up, and it needs {needed, number}.'
       stuck: '{pods} {count, plural, one {is} other {are}} in {reason}.'
-      running: '{pods} {count, plural, one {keeps} other {keep}} running.'
+      running: '{pods} {count, plural, one {keeps} other {keep}} running{cause, select, budget {: the drain was blocked} other {}}.'
+      evicted: '{cause, select, drained {The drain evicts} preempted {The scheduler preempts} other {The taint evicts}} {pods}.'
       version: '{pods} {state, select, old {still } other {}}{count, plural, one {runs} other {run}} v{version}.'
-      rolled-out: '{count, plural, one {The only {workload} pod now runs} =2 {Both {workload} pods now run} other {All # {workload} pods now run}} v{version}.'
+      rolled-out: 'The {direction, select, back {rollback} other {rollout}} is complete: {count, plural, one {the only {workload} pod now runs} =2 {both {workload} pods now run} other {all # {workload} pods now run}} v{version}.'
       placed: '{pods} goes to {node}.'
       pending: '{pods} {count, plural, one {stays} other {stay}} Pending.'
       no-label: no node has {label}
@@ -663,8 +665,6 @@ scenes:
     note:
       preempted: preempted {pods} | after preemption
       daemon: pinned by its DaemonSet | DaemonSet pod
-      only: the only node that fits | the only fit
-      reopened: '{cause} | the only fit'
       gated: 'SchedulingGated: waits until its gates are removed | SchedulingGated'
       other-scheduler: waits for another scheduler | schedulerName
       preempts: priority {priority} > {lower} | priority {priority} | higher priority
@@ -675,12 +675,16 @@ scenes:
       joined: has joined
       uncordoned: uncordoned
       untainted: taint removed
+      left: '{pods} {count, plural, one {has} other {have}} left | fits now'
     chart:
       pending: Pending
       none: none
       more-pods: +{count, number} more
       taint: 'taint: {taint}'
       final-minus: the final minus removes it
+      intolerant: '{pod} doesn’t tolerate it | not tolerated'
+      closed: takes no new pods | no new pods
+      emptier: '{kind, select, chosen {was emptier} other {was fuller}}'
       removed: '{name} removed'
       alt:
         item: '{name}: {facts}.'

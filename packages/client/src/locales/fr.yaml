@@ -591,6 +591,7 @@ scenes:
       nodes: '{count, number} nœuds'
     replacement: '{pod}, qui remplace {replaced},'
     recreated: Le nouveau {pod}
+    ungated: '{pod}, libéré de ses gates,'
     change:
       start: '{count, plural, =0 {Aucun pod ne tourne encore} one {Un pod tourne} other {# pods tournent}} sur {nodes, plural, one {le nœud} other {les # nœuds}}.'
       none: Aucun pod n’est ajouté ni supprimé, et aucun nœud ne change.
@@ -648,17 +649,16 @@ scenes:
     outcome:
       budget: 'Un budget retient {pods} sur {node} : {up, plural, one {# prêt} other {# prêts}} sur {total, number}, il en faut {needed, number}.'
       stuck: '{pods} {count, plural, one {est} other {sont}} en {reason}.'
-      running: '{pods} {count, plural, one {tourne} other {tournent}} toujours.'
+      running: '{pods} {count, plural, one {tourne} other {tournent}} toujours{cause, select, budget { : le drain a été bloqué} other {}}.'
+      evicted: '{cause, select, drained {Le drain évince} preempted {Le scheduler préempte} other {Le taint évince}} {pods}.'
       version: '{pods} {count, plural, one {est} other {sont}} {state, select, old {encore } other {}}en v{version}.'
-      rolled-out: '{count, plural, one {Le seul pod {workload} est} other {Les # pods {workload} sont}} maintenant en v{version}.'
+      rolled-out: '{direction, select, back {Rollback} other {Rollout}} terminé : {count, plural, one {le seul pod {workload} est} other {les # pods {workload} sont}} maintenant en v{version}.'
       placed: '{pods} va sur {node}.'
       pending: '{pods} {count, plural, one {reste} other {restent}} Pending.'
       no-label: aucun nœud n’a {label}
     note:
       preempted: a préempté {pods} | après préemption
       daemon: épinglé par son DaemonSet | pod de DaemonSet
-      only: le seul nœud possible
-      reopened: '{cause} | le seul possible'
       gated: 'SchedulingGated : attend le retrait de ses gates | SchedulingGated'
       other-scheduler: attend un autre scheduler | schedulerName
       preempts: priorité {priority} > {lower} | priorité {priority} | prioritaire
@@ -668,12 +668,16 @@ scenes:
       joined: nouveau nœud
       uncordoned: rouvert
       untainted: taint retiré
+      left: '{pods} {count, plural, one {est parti} other {sont partis}} | possible'
     chart:
       pending: Pending
       none: aucun
       more-pods: '+{count, plural, one {# autre} other {# autres}}'
       taint: 'taint : {taint}'
       final-minus: le tiret final le retire
+      intolerant: '{pod} ne le tolère pas | non toléré'
+      closed: refuse les nouveaux pods | refusé
+      emptier: '{kind, select, chosen {était plus vide} other {était plus plein}}'
       removed: '{name} retiré'
       alt:
         item: '{name} : {facts}.'

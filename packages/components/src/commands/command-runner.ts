@@ -23,7 +23,6 @@ export type CommandRunner = (command: string, inputPath: string, mustFail?: bool
 
 /** The simulated kubectl gives up after this many ms, where the real one waits until it is interrupted. */
 const KUBECTL_TIMEOUT_MS = 600_000
-/** The status of an eviction that a disruption budget forbids. */
 const TOO_MANY_REQUESTS = 429
 export const RE_CONTINUATION = /\\\n\s*/g
 const RE_LEADING_DOT = /^\.(?:\/|$)/
@@ -53,6 +52,11 @@ function isStillWaiting(cluster: Simulation, start: { time: number; traceLength:
 /** Leaves out discovery, whose responses have no resource. */
 function isResponseToKubectl({ kind, to, summary }: TracedMessage): boolean {
   return kind === 'Response' && to === 'kubectl' && Boolean(summary.resource)
+}
+
+/** Lists the pods whose eviction a disruption budget has refused. */
+export function listRefusedEvictions(responses: readonly TracedMessage[]): string[] {
+  return responses.flatMap(({ summary }) => (Number(summary.status) === TOO_MANY_REQUESTS ? String(summary.name) : []))
 }
 
 /** A warning points into the file if the command read only one. */
@@ -96,7 +100,7 @@ export async function createCommandRunner(
     const responses = cluster.trace.slice(start.traceLength).filter(isResponseToKubectl)
 
     // A blocked drain has cordoned its node and keeps retrying, so it counts as a failure only if it is marked as one.
-    const isBlocked = mustFail && responses.some(({ summary }) => Number(summary.status) === TOO_MANY_REQUESTS)
+    const isBlocked = mustFail && listRefusedEvictions(responses).length > 0
     const isSuccess = code === 0 || (!isBlocked && isStillWaiting(cluster, start))
 
     return {

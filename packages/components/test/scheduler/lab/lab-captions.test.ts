@@ -63,7 +63,7 @@ function checkDecision(chart: SchedulingLabChart, drawing: StepDrawing, caption:
   const { chosen } = chart.decision!
   const verdicts = names.map(name => readParts(drawing, `${name}/verdict`))
   expect(
-    verdicts.map(verdict => /cordoned|tainted|full$|^only/.test(verdict.replace('no longer cordoned', ''))),
+    verdicts.map(verdict => /no new pods|tolerate|full$|^only \d/.test(verdict)),
     caption,
   ).toEqual(reasons.map(Boolean))
   expect(/Pending:|, but /.test(caption), caption).toBe(fitting.length === 0)

@@ -36,14 +36,38 @@ it.each([
 ])('rolls a %s out', async (kind, replicas, command) => {
   const { captions } = await playLab({ nodes, pods: createWorkload(kind, 'web', replicas, 0), commands: [command] })
 
-  expect(captions.at(-1)).toContain('Both web pods now run v2.')
+  expect(captions.at(-1)).toContain('both web pods now run v2.')
 })
 
 it('waits for a rollout whose pods are slow to become available', async () => {
   const pods = createWorkload('Deployment', 'web', 2, 0).replace('replicas: 2', 'replicas: 2\n  minReadySeconds: 30')
   const { captions } = await playLab({ nodes, pods, commands: ['kubectl rollout restart deploy/web'] })
 
-  expect(captions.at(-1)).toContain('Both web pods now run v2.')
+  expect(captions.at(-1)).toContain('both web pods now run v2.')
+})
+
+it('ends a rollout with an outline for each old pod, and no share above hexagons', async () => {
+  const pods = createWorkload('Deployment', 'web', 1, 0)
+  const { charts, drawings } = await playLab({ nodes, pods, commands: ['kubectl rollout restart deploy/web'] })
+  const last = drawings.at(-1)!
+
+  expect(listPodParts(last, charts.at(-1)!, 'web-1')[0]!.marks).toContain('stroke-dasharray')
+  expect(['node-1', 'node-2'].map(node => readParts(last, `${node}/verdict`))).toEqual(['was fuller', 'was emptier'])
+})
+
+it('keeps the start and the number of a long name in a narrow jar', async () => {
+  const pods = createWorkload('Deployment', 'productcatalogservice', 1, 0)
+  const { drawings } = await playLab({ nodes: createNodes({}, {}, {}, {}, {}), pods, commands: [] })
+
+  expect(readParts(drawings[0]!, 'pod/')).toMatch(/^produc… ?1$/)
+})
+
+it('doesn’t warn about the gates of a pod in "pod" or "pods"', async () => {
+  const [pod, pods] = ['a', 'b'].map(name => createPod(name, 0, { schedulingGates: [{ name: 'example.org/quota' }] }))
+  const { frames, charts } = await playLab({ nodes, pod, pods, commands: [] })
+
+  expect(frames[0]!.warnings).toBeUndefined()
+  expect(charts.at(-1)!.pods.map(({ state }) => state)).toEqual(['pending', 'pending'])
 })
 
 it('keeps its verdict for a pod that fails outside a rollout', async () => {
@@ -76,6 +100,7 @@ it.each(['kubectl uncordon node-1', 'kubectl delete pdb web', 'kubectl uncordon 
     expect(printed.map(drawing => readParts(drawing, 'node-2/verdict').includes('2 of 3 up'))).toEqual(isHeld)
     expect(printed.map(({ altText }) => altText!.includes('2 of 3 up'))).toEqual(isHeld)
     expect(captions.at(-1)).not.toContain('budget')
+    expect(captions.at(-1)!.includes('the drain was blocked')).toBe(release.includes('uncordon'))
   },
 )
 
@@ -97,7 +122,7 @@ it('keeps a gated pod SchedulingGated, and schedules it once its gate is removed
   ])
   expect(captions[1]).toContain('report is SchedulingGated')
   expect(captions[2]).toBe('report loses its last scheduling gate.')
-  expect(captions[3]).toContain('report loses its last scheduling gate. report goes to node-1')
+  expect(captions[3]).toContain('report, no longer gated, goes to node-1')
   expect(charts[3]!.pods).toMatchObject([{ name: 'report', state: 'bound' }])
 })
 

@@ -19,13 +19,20 @@ import { playLab, readParts } from './play-lab.ts'
 const OUTCOMES: Record<keyof typeof LABS, [caption: string, shown: Record<string, string>]> = {
   taints: [
     'node-1 lost its taint, so the scheduler retries moth and binds it there.',
-    { 'node-1/verdict': 'lost its taint', 'node-2/verdict': 'tainted', 'node-2/lid': 'spray:NoSchedule' },
+    {
+      'node-1/verdict': 'taint removed',
+      'node-2/verdict': 'moth doesn’t tolerate it',
+      'node-2/lid': 'spray:NoSchedule',
+    },
   ],
-  noExecute: ['web-3 goes to node-2: node-1 is tainted. agent tolerates it and stays.', { 'pod/': 'cache' }],
+  noExecute: [
+    'The taint evicts web-2 and cache. agent tolerates it and stays. web-3 goes to node-2.',
+    { 'pod/': 'cache' },
+  ],
   drain: ['logs-1 stays: it belongs to a DaemonSet.', { 'node-1/lid': 'cordoned', 'pod/': 'web-1' }],
   retry: [
     'batch has left node-1, so the scheduler retries api and binds it there.',
-    { 'node-2/verdict': '1 CPU free' },
+    { 'node-1/verdict': 'batch has left', 'node-2/verdict': '1 CPU free' },
   ],
   newNode: [
     'node-3 has joined, so the scheduler retries web-6 and binds it there.',
@@ -45,13 +52,16 @@ const OUTCOMES: Record<keyof typeof LABS, [caption: string, shown: Record<string
   ],
   preemption: ['api (priority 1000) preempted batch-1, so it now fits on node-1', { 'tray/note': '2 CPUs' }],
   imperative: ['shop-2 goes to node-4: gpu-1 is tainted', { 'gpu-1/lid': 'gpu' }],
-  statefulSet: ['The new db-0 goes to node-2: node-3 is cordoned', { 'node-3/verdict': 'cordoned' }],
+  statefulSet: [
+    'The new db-0 goes to node-2: node-3 is cordoned',
+    { 'node-3/verdict': 'no new pods', 'node-3/lid': 'cordoned' },
+  ],
   budget: [
     'web-5 stays Pending. A disruption budget keeps web-3 on node-1: 3 of 4 up, and it needs 3.',
     { 'node-1/verdict': '3 of 4 up' },
   ],
   rollout: [
-    'web-4 goes to node-2. Both web pods now run v2.',
+    'web-4 goes to node-2. The rollout is complete: both web pods now run v2.',
     { 'remark': '2 more nodes', 'node-2/verdict': 'disk=ssd' },
   ],
   removedLabel: [
@@ -150,7 +160,9 @@ it('recalls a preemption when the last decision is about a victim’s replacemen
     commands: ['kubectl apply -f api.yaml'],
   })
 
-  expect(captions.at(-1)).toMatch(/^api \(priority 1000\) preempted filler-\d and filler-\d\. .* lacks CPU\.$/)
+  expect(captions.at(-1)).toMatch(
+    /^api \(priority 1000\) preempted filler-\d and filler-\d\. filler-5 and filler-6 stay .* lacks CPU\.$/,
+  )
 })
 
 it('recalls a new node when a further replica still waits', async () => {

@@ -4,16 +4,31 @@ import type { LabPod } from './describe-pods.ts'
 import type { LabChart, LabContext } from './lab-context.ts'
 import { formatAmount } from '../../picture/text.ts'
 import { describeVerdicts } from '../../picture/verdicts.ts'
+import { dropHash } from '../../script/label-pods.ts'
+import { NODE_UNSCHEDULABLE } from '../../script/scheduler-filters.ts'
+import { TAINT_TOLERATION } from '../../script/scheduler-plugins.ts'
 import { listWordings } from './lab-context.ts'
 
 type LabNode = LabChart['nodes'][number]
 
 const MAX_LIDS = 2
+/** The lid already names the taint or the cordon, and other pods may run below it. */
+const LID_VERDICTS: Readonly<Record<string, string>> = {
+  [TAINT_TOLERATION]: 'intolerant',
+  [NODE_UNSCHEDULABLE]: 'closed',
+}
 
-/** A StatefulSet's pod that returns to its node takes the place of its outline. */
-export function listOccupants({ pods }: LabChart, { name }: LabNode): LabPod[] {
+/**
+ * A StatefulSet's pod that returns to its node takes the place of its outline. In a command's last step, a terminating pod
+ * is an outline too, unless its block or its node's rejection counts it.
+ */
+export function listOccupants({ pods, isOutcome, resource, decision }: LabChart, { name }: LabNode): LabPod[] {
   const onNode = pods.filter(({ node }) => node === name)
-  return onNode.filter(pod => !pod.departure || onNode.findLast(other => other.name === pod.name) === pod)
+  const isSettled = isOutcome && !resource && !decision?.nodes.find(node => node.name === name)?.rejection
+
+  return onNode
+    .filter(pod => !pod.departure || onNode.findLast(other => other.name === pod.name) === pod)
+    .map(pod => (isSettled && pod.state === 'terminating' ? { ...pod, state: 'gone' } : pod))
 }
 
 /** Any effect but the usual one matters more than the word "taint". */
@@ -42,16 +57,27 @@ function describeLids({ canvas, t }: LabContext, { decision }: LabChart, { name,
 }
 
 /** An obstacle is the command's result, so it replaces the scheduler's verdict. */
-function chooseVerdict(chart: LabChart, { name, note }: LabNode, verdict?: JarVerdict): JarVerdict | undefined {
+function chooseVerdict(
+  { t }: LabContext,
+  chart: LabChart,
+  { name, note }: LabNode,
+  verdict?: JarVerdict,
+): JarVerdict | undefined {
   const { decision, lastFailure, winnerNote } = chart
   if (note?.isObstacle) return { kind: 'failed', texts: listWordings(note.text) }
   if (winnerNote && name === decision?.chosen) return { kind: 'chosen', texts: listWordings(winnerNote) }
 
   // The scheduler checks only one node for a DaemonSet's pod, and for one that has preempted others.
-  const isChecked = (decision ?? lastFailure)?.nodes.some(node => node.name === name && (node.score || node.rejection))
-  if (isChecked) return verdict
+  const judged = decision ?? lastFailure
+  const checked = judged?.nodes.find(node => node.name === name && (node.score || node.rejection))
+  if (!checked) return note && { kind: 'passed', texts: listWordings(note.text) }
 
-  return note && { kind: 'passed', texts: listWordings(note.text) }
+  const key = LID_VERDICTS[checked.rejection?.plugin ?? '']
+  if (verdict && key) return { kind: 'failed', texts: listWordings(t(key, { pod: dropHash(judged!.pod.name) })) }
+
+  // Hexagons can't show a share, which may only count the scheduler's default for pods without requests.
+  if (verdict?.figure && !chart.resource) return { kind: verdict.kind, texts: [t('emptier', { kind: verdict.kind })] }
+  return verdict
 }
 
 export function describeJars(context: LabContext, chart: LabChart, describePods: (pods: LabPod[]) => JarPod[]): Jar[] {
@@ -73,7 +99,7 @@ export function describeJars(context: LabContext, chart: LabChart, describePods:
     labels: node.labels
       .toSorted((a, b) => Number(b.isChanged) - Number(a.isChanged))
       .map(({ text, isChanged, isRemoved }) => ({ texts: [text], isStruck: isRemoved, isEmphasized: isChanged })),
-    verdict: chooseVerdict(chart, node, verdicts?.get(node.name)),
+    verdict: chooseVerdict(context, chart, node, verdicts?.get(node.name)),
     isChosen: node.name === decision?.chosen && !isStuck,
   }))
 }

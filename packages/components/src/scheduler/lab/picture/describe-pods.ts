@@ -14,6 +14,8 @@ export type DescribePods = (pods: readonly LabPod[], chart: LabChart, isGrouped:
 const STATES = { pending: 'trial', bound: 'bound', terminating: 'leaving', gone: 'left' } as const
 /** In characters. Hexagons are as wide as their shortest names need, but a block is as wide as its jar. */
 const NAME_LENGTHS = { hexagon: [16], block: [16, 12, 9, 7] }
+/** Among this many jars, a hexagon has room for only the start of a long name. */
+const NARROW = { minNodes: 4, stemLength: 6 }
 const RE_ORDINAL = /(?:-\d+|…\w+)$/
 
 export function isSubject({ name, departure }: LabPod, { decision }: LabChart): boolean {
@@ -25,6 +27,13 @@ export function groupPods(pods: readonly LabPod[], getKey: (pod: LabPod) => stri
   return [...new Set(pods.map(getKey))].map(key => pods.filter(pod => getKey(pod) === key))
 }
 
+/** `recommendation-service-6` becomes `recomm…6`, unless two pods would then have the same name. */
+function cutStems(names: readonly string[]): string[] | undefined {
+  const cut = (name: string) => `${name.slice(0, NARROW.stemLength)}…${RE_ORDINAL.exec(name)?.[0].slice(1) ?? ''}`
+  const texts = names.map(name => (name.length > NAME_LENGTHS.hexagon[0]! ? cut(name) : name))
+  return new Set(texts).size === names.length ? texts : undefined
+}
+
 export function createPodDescriber({ canvas, charts }: LabContext): DescribePods {
   const all = charts.flatMap(({ pods }) => pods)
   const colours = assignPodColours(
@@ -34,7 +43,11 @@ export function createPodDescriber({ canvas, charts }: LabContext): DescribePods
       .map(String),
   )
   const names = [...new Set(all.map(({ name }) => dropHash(name)))]
-  const shortNames = NAME_LENGTHS[charts[0]!.resource ? 'block' : 'hexagon'].map(length => shortenNames(names, length))
+  const { resource, nodes } = charts.at(-1)!
+  const stems = !resource && nodes.length >= NARROW.minNodes && cutStems(names)
+  const shortNames = stems
+    ? [stems]
+    : NAME_LENGTHS[resource ? 'block' : 'hexagon'].map(length => shortenNames(names, length))
 
   const describeGroup = (pods: readonly LabPod[], { unit }: LabChart): JarPod => {
     const [{ id, name, state, colour, version }] = pods as [LabPod]

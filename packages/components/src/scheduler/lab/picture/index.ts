@@ -78,13 +78,14 @@ function drawTray(context: LabContext, chart: LabChart, { tray }: LabPlan): void
 /** A pod has one part ID in the tray and in its jar, so it moves from one to the other. */
 function getPodMotion({ canvas }: LabContext, chart: LabChart, { tray }: LabPlan, { pod, box }: JarPart): Motion {
   const wasInTray = tray?.contents[canvas.frame.index - 1]?.pods.some(other => other.pod.id === pod!.id)
-  const isPlaced = chart.pods.some(other => other.id === pod!.id && isSubject(other, chart))
+  const labPod = chart.pods.find(({ id }) => id === pod!.id)
+  const isPlaced = labPod && isSubject(labPod, chart)
   if (wasInTray) return morph(PODS_CHANGE_AT)
   if (tray && isPlaced) return slideIn(round(tray.box.x - box.x), round(tray.box.y - box.y), PODS_CHANGE_AT, TRIP)
 
   // A rollout's last old pod leaves after its replacement has landed. Other changes are what the scheduler saw.
   if (chart.decision?.chosen && !isPlaced)
-    return morph(chart.isOutcome && pod!.state === 'leaving' ? PODS_CHANGE_AT + TRIP : 0, CHANGE)
+    return morph(chart.isOutcome && labPod?.state === 'terminating' ? PODS_CHANGE_AT + TRIP : 0, CHANGE)
   return morph(PODS_CHANGE_AT, CHANGE)
 }
 

@@ -143,11 +143,8 @@ function findNote(name: string, { before, after }: PlannedChange, obstacles: rea
   const refused = after.finished.find(
     pod => pod.nodeName === name && pod.pod.status?.reason && !findPod(before.finished, pod),
   )
-  if (refused)
-    return {
-      text: createPhrase('node.stuck', { ...describePods([refused]), reason: refused.pod.status!.reason! }),
-      isObstacle: true,
-    }
+  const params = refused && { ...describePods([refused]), reason: refused.pod.status!.reason! }
+  if (params) return { text: createPhrase('node.stuck', params), isObstacle: true }
 
   const change = compareNodes(before.nodes, after.nodes).find(
     ({ node, kind }) => node === name && OPENINGS.includes(kind),

@@ -5,8 +5,8 @@ import type { Departure, PodChanges } from './list-pod-changes.ts'
 import type { ObservedPod } from './observe-scheduler.ts'
 import type { PlannedChange } from './plan-steps.ts'
 import { compareNodes } from './compare-nodes.ts'
+import { findOnlyLabelRule } from './explain-lab-decision.ts'
 import { explainGates, explainObstacles, explainStaying, explainVersions, explainWaiting } from './explain-outcome.ts'
-import { findOnlyLabelRule } from './find-only-label-rule.ts'
 import { findPod } from './list-pod-changes.ts'
 import { findController, isGated } from './name-pods.ts'
 import { createPhrase, describePods, joinSentences, listNames } from './phrases.ts'
@@ -26,11 +26,8 @@ function explainNodes(changes: readonly NodeChange[], isAlone: boolean): Phrase 
 function explainDepartures(departures: readonly Departure[]): Phrase[] {
   return [...new Set(departures.map(({ cause }) => cause))].map(cause => {
     const pods = departures.filter(departure => departure.cause === cause)
-    return createPhrase(`change.left.${cause}`, {
-      ...describePods(pods),
-      detail: pods[0]!.detail,
-      node: pods[0]!.nodeName ?? '',
-    })
+    const { detail, nodeName: node = '' } = pods[0]!
+    return createPhrase(`change.left.${cause}`, { ...describePods(pods), detail, node })
   })
 }
 

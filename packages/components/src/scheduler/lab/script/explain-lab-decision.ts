@@ -10,9 +10,8 @@ import { dropHash } from '../../script/label-pods.ts'
 import { FILTER_ORDER, findRejectionCause, getUncutName, NODE_UNSCHEDULABLE } from '../../script/scheduler-filters.ts'
 import { getChosenNode, listFeasibleNodes, NODE_AFFINITY, TAINT_TOLERATION } from '../../script/scheduler-plugins.ts'
 import { compareNodes } from './compare-nodes.ts'
-import { findOnlyLabelRule } from './find-only-label-rule.ts'
 import { findPod } from './list-pod-changes.ts'
-import { findController } from './name-pods.ts'
+import { findController, sortByName } from './name-pods.ts'
 import { createPhrase, describePods } from './phrases.ts'
 
 const MAX_REASONS = 2
@@ -26,6 +25,20 @@ const REMEDIES: Readonly<Record<string, readonly NodeChange['kind'][]>> = {
   [NODE_UNSCHEDULABLE]: ['uncordoned'],
   [TAINT_TOLERATION]: ['untainted'],
   [NODE_AFFINITY]: ['labelled', 'unlabelled'],
+}
+
+/** Above the node, the cause of a retry needn't name it. The picture describes a label or a nearby pod by itself. */
+const NOTES_BY_CAUSE: Readonly<Record<string, string>> = {
+  'retry.joined': 'node.joined',
+  'retry.uncordoned': 'node.uncordoned',
+  'retry.untainted': 'node.untainted',
+  'retry.left': 'node.left',
+}
+
+/** Returns what a pod requires of a node's labels, such as `disk=ssd`, if that is a single requirement. */
+export function findOnlyLabelRule({ labelRules = [] }: SchedulingChart['pod']): string | undefined {
+  const requirements = labelRules.filter(({ source }) => source !== 'preferred').flatMap(({ terms }) => terms.flat())
+  return requirements.length === 1 ? requirements[0]!.replace(': ', '=') : undefined
 }
 
 /** The DaemonSet controller pins each of its pods to one node, and the scheduler checks no other. */
@@ -47,8 +60,8 @@ function explainPending(decision: LabDecision): Caption {
   const reasons = lacksLabel
     ? createPhrase('outcome.no-label', { label })
     : explainRejections(chart, MAX_PENDING_REASONS).reasons
-  const params = { ...describePods([decision.attempt.subject, ...decision.alike]), reasons }
-  return { caption: decision.previous ? 'still-pending' : 'pending', params }
+  const pods = describePods(sortByName([decision.attempt.subject, ...decision.alike]))
+  return { caption: decision.previous ? 'still-pending' : 'pending', params: { ...pods, reasons } }
 }
 
 /** Keeps only the node that passed the most filters, since the rule that rejected it is what holds the pod back. */
@@ -132,13 +145,8 @@ function explainBinding(decision: LabDecision): Caption {
   if (!previous) return { ...choice, params }
 
   const victims = previous.attempt.victims.filter(({ nodeName }) => nodeName === chart.chosen)
-  if (victims.length > 0) {
-    const preempted = describePods(victims)
-    return {
-      caption: 'preempted',
-      params: { ...params, ...preempted, priority: attempt.subject.pod.spec.priority ?? 0 },
-    }
-  }
+  const { priority = 0 } = attempt.subject.pod.spec
+  if (victims.length > 0) return { caption: 'preempted', params: { ...params, ...describePods(victims), priority } }
 
   const cause = findRetryCause(decision, previous)
   if (!cause) return { ...choice, params }
@@ -176,6 +184,10 @@ export function explainLabDecision(decision: LabDecision, replaced?: string): Ca
 
 /** A few words for the winner, if it is the only node that fits and the pod has no rule that explains that. */
 export function explainOnlyFit({ caption, params }: Caption): Phrase | undefined {
-  if (caption === 'retried' && params.outcome === 'only') return createPhrase('note.reopened', params)
-  return ['preempted', 'daemon', 'only'].includes(caption) ? createPhrase(`note.${caption}`, params) : undefined
+  if (caption === 'preempted' || caption === 'daemon') return createPhrase(`note.${caption}`, params)
+  if (caption !== 'retried' || params.outcome !== 'only') return undefined
+
+  const cause = params.cause as Phrase
+  const key = NOTES_BY_CAUSE[cause.key]
+  return key ? createPhrase(key, cause.params) : undefined
 }

@@ -6,7 +6,7 @@ import type { LabDecision, PlannedChange } from './plan-steps.ts'
 import { findRejectionCause, getUncutName } from '../../script/scheduler-filters.ts'
 import { compareNodes } from './compare-nodes.ts'
 import { recallMainDecision } from './explain-lab-decision.ts'
-import { findPod } from './list-pod-changes.ts'
+import { EVICTIONS, findPod } from './list-pod-changes.ts'
 import { createPhrase, describePods, joinSentences } from './phrases.ts'
 
 /** These keep new pods off a node, but evict none. */
@@ -49,15 +49,18 @@ function explainSurvivors(changes: readonly PlannedChange[]): Phrase[] {
   const survivors = after.pods
     .filter(({ nodeName, pod }) => pod.status?.phase === 'Running' && rejected.some(({ name }) => name === nodeName))
     .filter(pod => changes.some(change => hasSurvived(pod, change)))
-  return survivors.length > 0 ? [createPhrase('outcome.running', describePods(survivors))] : []
+  const refused = changes.flatMap(change => change.refused ?? [])
+  const cause = survivors.every(({ pod }) => refused.includes(pod.metadata.name!)) ? 'budget' : 'none'
+  return survivors.length > 0 ? [createPhrase('outcome.running', { ...describePods(survivors), cause })] : []
 }
 
 /** Says whether a rollout has replaced all pods, or which ones still have an earlier version. */
 export function explainVersions({ rollout }: PlannedChange): Phrase[] {
   if (!rollout || rollout.running.length === 0) return []
 
-  const { workload, running, runningVersion: version, isComplete } = rollout
-  const params = { ...describePods(running), workload, version, state: version === rollout.version ? 'new' : 'old' }
+  const { workload, running, runningVersion: version, direction, isComplete } = rollout
+  const state = version === rollout.version ? 'new' : 'old'
+  const params = { ...describePods(running), workload, version, direction, state }
   return [createPhrase(isComplete ? 'outcome.rolled-out' : 'outcome.version', params)]
 }
 
@@ -78,7 +81,12 @@ export function explainOutcome(changes: readonly PlannedChange[], pods: PodChang
   const change = changes.at(-1)!
   const last = change.decisions.findLast(({ hasStep }) => hasStep)!
   // Beside another sentence, there is no room to say which pod it replaces.
-  const short = { ...sentence, params: { ...sentence.params, subject: sentence.params!.pod! } }
+  const pod = sentence.params!.pod!
+  const withSubject = (subject: Text) => ({ ...sentence, params: { ...sentence.params, subject } })
+  const short = withSubject(pod)
+  if (pods.ungated.length === 1 && findPod(pods.ungated, last.attempt.subject))
+    return withSubject(createPhrase('ungated', { pod }))
+
   const main = recallMainDecision(change.decisions, last) ?? explainGates(pods)[0]
   if (main) return joinSentences([main, short])
 
@@ -91,6 +99,13 @@ export function explainOutcome(changes: readonly PlannedChange[], pods: PodChang
   const [waiting] = explainWaiting(change, [last.attempt.subject, ...last.alike])
   if (waiting) return joinSentences([sentence, waiting])
 
-  const [unchanged] = [...explainStaying(pods), ...explainSurvivors(changes)]
+  const [staying] = explainStaying(pods)
+  const evicted = pods.departures.filter(({ cause }) => EVICTIONS.includes(cause))
+  if (staying && evicted.length > 0) {
+    const eviction = createPhrase('outcome.evicted', { ...describePods(evicted), cause: evicted[0]!.cause })
+    return joinSentences([eviction, staying, summarizeDecision(last)])
+  }
+
+  const unchanged = staying ?? explainSurvivors(changes)[0]
   return unchanged && !isLong ? joinSentences([short, unchanged]) : sentence
 }

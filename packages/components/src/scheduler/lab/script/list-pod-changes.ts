@@ -1,9 +1,10 @@
 /** Finds the pods that a change creates and removes, and why. */
+import type { Node, Pod } from '#cluster/objects'
 import type { LabPod } from '#scenes/frames'
 import type { ObservedPod } from './observe-scheduler.ts'
 import type { RecordedChange } from './record-lab.ts'
-import { compareNodes } from './compare-nodes.ts'
-import { findEvictionDelay } from './find-eviction-delay.ts'
+import { toleratesTaint } from '#cluster/scheduler'
+import { compareNodes, findNode } from './compare-nodes.ts'
 import { findController, isGated } from './name-pods.ts'
 
 export interface Departure extends ObservedPod {
@@ -30,8 +31,21 @@ export interface PodChanges {
   replaced: Map<string, string>
 }
 
+export const EVICTIONS: readonly LabPod['departure'][] = ['drained', 'preempted', 'tainted', 'expired']
+
 export function findPod<T extends ObservedPod>(pods: readonly T[], { uid }: ObservedPod): T | undefined {
   return pods.find(pod => pod.uid === uid)
+}
+
+/** How many seconds a pod may stay under its node's NoExecute taints. Infinity if none evicts it. */
+export function findEvictionDelay({ spec }: Pod, nodes: readonly Node[]): number {
+  const taints = findNode(nodes, spec.nodeName)?.spec?.taints ?? []
+  const delays = taints
+    .filter(({ effect }) => effect === 'NoExecute')
+    .map(taint => spec.tolerations?.find(toleration => toleratesTaint(toleration, taint)))
+    .map(toleration => (toleration ? (toleration.tolerationSeconds ?? Infinity) : 0))
+
+  return Math.min(...delays)
 }
 
 function findCause(leaving: ObservedPod, change: RecordedChange): Pick<Departure, 'cause' | 'detail'> {
@@ -100,9 +114,8 @@ function matchReplacements(added: readonly ObservedPod[], departures: readonly D
 export function listPodChanges(change: RecordedChange): PodChanges {
   const { before, after, reaction, attempts } = change
   const all = [...after.pods, ...after.finished, ...attempts.map(({ subject }) => subject)]
-  const added = all.filter(
-    (pod, index) => all.indexOf(findPod(all, pod)!) === index && !findPod([...before.pods, ...before.finished], pod),
-  )
+  const earlier = [...before.pods, ...before.finished]
+  const added = all.filter((pod, index) => all.indexOf(findPod(all, pod)!) === index && !findPod(earlier, pod))
   const departures = listDepartures(change, [...before.pods, ...added]).sort(
     (a, b) => Number(b.isImmediate) - Number(a.isImmediate),
   )

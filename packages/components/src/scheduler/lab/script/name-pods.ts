@@ -19,6 +19,10 @@ export function isGated({ spec }: Pod): boolean {
   return Boolean(spec.schedulingGates?.length)
 }
 
+export function sortByName<T extends { name: string }>(pods: readonly T[]): T[] {
+  return pods.toSorted((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
+}
+
 export function assignName(names: PodNames, pod: Pod): void {
   const { name, generateName, labels } = pod.metadata
   if (names.has(name!)) return

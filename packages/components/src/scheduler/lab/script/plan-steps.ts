@@ -59,10 +59,20 @@ function isFailure({ attempt }: LabDecision): boolean {
   return !attempt.decision.schedulable && attempt.victims.length === 0
 }
 
-function areAlike(a: LabDecision, b: LabDecision): boolean {
+function areFailedReplicas(a: LabDecision, b: LabDecision): boolean {
   const [owner, otherOwner] = [a, b].map(({ attempt }) => findController(attempt.subject.pod)?.uid)
-  const areFailures = isFailure(a) && isFailure(b) && summarizeRejections(a) === summarizeRejections(b)
-  return areFailures && owner !== undefined && owner === otherOwner
+  return isFailure(a) && isFailure(b) && owner !== undefined && owner === otherOwner
+}
+
+/** A command's last step also names the replicas that failed earlier, for a reason that has since changed. */
+function gatherWaitingReplicas(decisions: readonly LabDecision[], { after }: RecordedChange): void {
+  const last = decisions.findLast(({ hasStep }) => hasStep)
+  if (!last || last.previous) return
+
+  last.alike = decisions
+    .filter(other => other !== last && !other.previous && areFailedReplicas(last, other))
+    .map(({ attempt }) => attempt.subject)
+    .filter(subject => after.pods.some(({ uid, nodeName }) => uid === subject.uid && !nodeName))
 }
 
 function listDecisions(change: RecordedChange, latest: Map<string, LabDecision>): LabDecision[] {
@@ -74,7 +84,7 @@ function listDecisions(change: RecordedChange, latest: Map<string, LabDecision>)
     if (previous && isFailure(decision) && summarizeRejections(previous) === summarizeRejections(decision)) continue
 
     const shown = decisions.findLast(({ hasStep }) => hasStep)
-    if (shown && areAlike(shown, decision)) {
+    if (shown && areFailedReplicas(shown, decision) && summarizeRejections(shown) === summarizeRejections(decision)) {
       shown.alike.push(attempt.subject)
       decision.hasStep = false
     }
@@ -82,6 +92,8 @@ function listDecisions(change: RecordedChange, latest: Map<string, LabDecision>)
     latest.set(attempt.subject.uid, decision)
     decisions.push(decision)
   }
+
+  gatherWaitingReplicas(decisions, change)
   return decisions
 }
 

@@ -7,7 +7,7 @@ import type { ObservedPod } from './observe-scheduler.ts'
 import type { LabDecision } from './plan-steps.ts'
 import { getPodAmount } from './describe-nodes.ts'
 import { explainLabDecision, selectLastRejection } from './explain-lab-decision.ts'
-import { findPod } from './list-pod-changes.ts'
+import { EVICTIONS, findPod } from './list-pod-changes.ts'
 import { isGated } from './name-pods.ts'
 import { createPhrase } from './phrases.ts'
 
@@ -18,9 +18,6 @@ export interface PodList {
   pods: Map<string, LabPod>
   rejections: SchedulingChart[]
 }
-
-/** These leave an outline for the rest of the lab. Any other departure leaves one until the next command. */
-const EVICTIONS: readonly LabPod['departure'][] = ['drained', 'preempted', 'tainted', 'expired']
 
 /** Why the scheduler doesn't look at a pod. */
 function explainUnscheduled({ pod, nodeName }: ObservedPod): LabPod['note'] {
@@ -48,13 +45,8 @@ export function showDeparture(list: PodList, departure: Departure): void {
   if (list.pods.get(uid)?.departure) return
 
   const isGone = !node || cause === 'completed' || cause === 'failed'
-  updatePod(list, departure, {
-    state: isGone ? 'gone' : 'terminating',
-    node,
-    departure: cause,
-    note: undefined,
-    rejection: undefined,
-  })
+  const state = isGone ? 'gone' : 'terminating'
+  updatePod(list, departure, { state, node, departure: cause, note: undefined, rejection: undefined })
 }
 
 /** A pod that is no longer among `present` frees its node's resources. */
@@ -64,6 +56,7 @@ export function removeMissingPods({ pods }: PodList, present: readonly ObservedP
   }
 }
 
+/** An evicted pod leaves an outline for the rest of the lab, and any other until the next command. */
 export function forgetDeletedPods({ pods }: PodList): void {
   for (const [id, { state, departure }] of pods) {
     if (state === 'gone' && !EVICTIONS.includes(departure)) pods.delete(id)

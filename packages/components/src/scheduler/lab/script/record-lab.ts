@@ -8,7 +8,7 @@ import type { LabCommand } from '../input/read-command.ts'
 import type { Observation, ObservedPod, SchedulerObserver } from './observe-scheduler.ts'
 import { list, operate, pass } from '#cluster/simulation'
 import { SceneInputError } from '#scenes/input'
-import { createCommandRunner } from '../../../commands/command-runner.ts'
+import { createCommandRunner, listRefusedEvictions } from '../../../commands/command-runner.ts'
 import { checkResult } from '../../../commands/describe-command.ts'
 import { isFinishedPod, MAX_RUNNING_PODS } from '../../input/scheduling-fields.ts'
 import {
@@ -19,7 +19,8 @@ import {
 } from '../../script/build-cluster.ts'
 import { maskError } from '../input/mask-values.ts'
 import { SUPPORTED_COMMANDS } from '../input/read-command.ts'
-import { findEvictionDelay } from './find-eviction-delay.ts'
+import { findNode } from './compare-nodes.ts'
+import { findEvictionDelay } from './list-pod-changes.ts'
 import { expandNames } from './name-pods.ts'
 import { observeScheduler } from './observe-scheduler.ts'
 import { startNewKubelets, startNodes } from './start-nodes.ts'
@@ -72,8 +73,6 @@ const ROLLOUT = { verbs: ['set', 'rollout'], quietSeconds: 90 }
 /** A pod that tolerates a taint for longer stays on its node. */
 const MAX_WAIT_SECONDS = 600
 const RE_UNMODELLED_FIELD = /not modelled: ([^\s:]+)/
-/** The status of an eviction that a disruption budget forbids. */
-const TOO_MANY_REQUESTS = 429
 const APPLY = 'kubectl apply -f -'
 const NODE_PATCH_VERBS = ['cordon', 'uncordon', 'label', 'taint']
 const SCHEDULER = 'kube-scheduler'
@@ -138,7 +137,7 @@ function prepareObject({ cluster }: Recorder, { object, isShortForm }: LabObject
   createDependencies(cluster, { ...pod, spec: hasPriority ? pod.spec : { containers: [] } })
 
   const spec = hasPriority ? withPriorityClass(pod.spec) : pod.spec
-  const node = list<Node>(cluster, 'nodes').find(({ metadata }) => metadata.name === spec?.nodeName)
+  const node = findNode(list<Node>(cluster, 'nodes'), spec?.nodeName)
   // A running pod's short form has no tolerations, and starts where the author put it.
   return { ...pod, spec: isShortForm && node ? { ...spec, tolerations: tolerateNoExecuteTaints(node) } : spec }
 }
@@ -168,16 +167,14 @@ async function recordCommand(recorder: Recorder, command: LabCommand, before: La
   const run = NODE_PATCH_VERBS.includes(verb) ? runNodePatches : runKubectl
   const { responses } = await run(recorder, command)
 
-  const names = list<Node>(recorder.cluster, 'nodes').map(({ metadata }) => metadata.name)
-  if (before.nodes.some(({ metadata }) => !names.includes(metadata.name)))
+  const nodes = list<Node>(recorder.cluster, 'nodes')
+  if (before.nodes.some(({ metadata }) => !findNode(nodes, metadata.name)))
     throw new SceneInputError(`${path}: "${line}" deletes a node, which isn't supported. ${SUPPORTED_COMMANDS}`)
 
   startNewKubelets(recorder.cluster, path)
 
-  const refusals = responses.filter(({ summary }) => Number(summary.status) === TOO_MANY_REQUESTS)
-  const refused = refusals.map(({ summary }) => String(summary.name))
   const quietSeconds = ROLLOUT.verbs.includes(verb) ? ROLLOUT.quietSeconds : QUIET_SECONDS
-  return { ...finishChange(recorder, before, path, quietSeconds), command, refused }
+  return { ...finishChange(recorder, before, path, quietSeconds), command, refused: listRefusedEvictions(responses) }
 }
 
 /** A workload whose pods the API server refuses has no pod, and so no step that could say why. */
@@ -223,10 +220,8 @@ export async function recordLab(input: LabInput): Promise<RecordedLab> {
   const observer = observeScheduler(cluster)
   const recorder: Recorder = { cluster, observer, runCommand, warn, refusedWorkloads: new Set() }
 
-  const empty = readState(
-    recorder,
-    input.nodes.map(({ object }) => object),
-  )
+  const nodes = input.nodes.map(({ object }) => object)
+  const empty = readState(recorder, nodes)
   await applyObjects(recorder, input.existing)
   const setup = finishChange(recorder, empty, 'pods')
   warnAboutLostPods(input, setup.after, warn)

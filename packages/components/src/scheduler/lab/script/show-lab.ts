@@ -15,6 +15,7 @@ import { explainChange } from './explain-change.ts'
 import { explainLabDecision, explainOnlyFit, findPinnedNode } from './explain-lab-decision.ts'
 import { explainOutcome } from './explain-outcome.ts'
 import { findPod, listPodChanges } from './list-pod-changes.ts'
+import { sortByName } from './name-pods.ts'
 import { createPhrase } from './phrases.ts'
 import { describeAttempt, planSteps } from './plan-steps.ts'
 import {
@@ -152,7 +153,7 @@ function addDecisionSteps(builder: StepBuilder, change: PlannedChange, pods: Pod
 
 /** The pods that `pods` leaves Pending start with their reason. */
 function listExistingPods(list: PodList, setup: PlannedChange): void {
-  for (const pod of setup.after.pods.toSorted((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))) {
+  for (const pod of sortByName(setup.after.pods)) {
     const decision = setup.decisions.findLast(({ attempt }) => attempt.subject.uid === pod.uid)
     updatePod(list, pod, decision && !pod.nodeName ? explainFailure(list, decision) : {})
   }

@@ -684,7 +684,6 @@ scenes:
       final-minus: the final minus removes it
       intolerant: '{pod} doesn’t tolerate it | not tolerated'
       closed: takes no new pods | no new pods
-      emptier: '{kind, select, chosen {was emptier} other {was fuller}}'
       removed: '{name} removed'
       alt:
         item: '{name}: {facts}.'

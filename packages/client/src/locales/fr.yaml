@@ -677,7 +677,6 @@ scenes:
       final-minus: le tiret final le retire
       intolerant: '{pod} ne le tolère pas | non toléré'
       closed: refuse les nouveaux pods | refusé
-      emptier: '{kind, select, chosen {était plus vide} other {était plus plein}}'
       removed: '{name} retiré'
       alt:
         item: '{name} : {facts}.'

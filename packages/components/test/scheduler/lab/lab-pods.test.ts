@@ -46,13 +46,15 @@ it('waits for a rollout whose pods are slow to become available', async () => {
   expect(captions.at(-1)).toContain('both web pods now run v2.')
 })
 
-it('ends a rollout with an outline for each old pod, and no share above hexagons', async () => {
-  const pods = createWorkload('Deployment', 'web', 1, 0)
+it.each([
+  [2, ['web-1', 'web-2'], true],
+  [1, ['web-1'], false],
+])('ends a rollout of %i with outlines, unless the winner was emptier', async (replicas, names, isOutline) => {
+  const pods = createWorkload('Deployment', 'web', replicas, 0)
   const { charts, drawings } = await playLab({ nodes, pods, commands: ['kubectl rollout restart deploy/web'] })
-  const last = drawings.at(-1)!
+  const old = names.flatMap(name => listPodParts(drawings.at(-1)!, charts.at(-1)!, name))
 
-  expect(listPodParts(last, charts.at(-1)!, 'web-1')[0]!.marks).toContain('stroke-dasharray')
-  expect(['node-1', 'node-2'].map(node => readParts(last, `${node}/verdict`))).toEqual(['was fuller', 'was emptier'])
+  expect(old.map(({ marks }) => marks.includes('stroke-dasharray'))).toEqual(names.map(() => isOutline))
 })
 
 it('keeps the start and the number of a long name in a narrow jar', async () => {

@@ -6,7 +6,7 @@ import { formatAmount } from '../../picture/text.ts'
 import { describeVerdicts } from '../../picture/verdicts.ts'
 import { dropHash } from '../../script/label-pods.ts'
 import { NODE_UNSCHEDULABLE } from '../../script/scheduler-filters.ts'
-import { TAINT_TOLERATION } from '../../script/scheduler-plugins.ts'
+import { findDecidingAdvantage, RESOURCES_FIT, TAINT_TOLERATION } from '../../script/scheduler-plugins.ts'
 import { listWordings } from './lab-context.ts'
 
 type LabNode = LabChart['nodes'][number]
@@ -20,11 +20,13 @@ const LID_VERDICTS: Readonly<Record<string, string>> = {
 
 /**
  * A StatefulSet's pod that returns to its node takes the place of its outline. In a command's last step, a terminating pod
- * is an outline too, unless its block or its node's rejection counts it.
+ * is an outline too, unless its block or its node's verdict counts it.
  */
 export function listOccupants({ pods, isOutcome, resource, decision }: LabChart, { name }: LabNode): LabPod[] {
   const onNode = pods.filter(({ node }) => node === name)
-  const isSettled = isOutcome && !resource && !decision?.nodes.find(node => node.name === name)?.rejection
+  const isRejected = decision?.nodes.some(node => node.name === name && node.rejection)
+  const isWeighed = decision && findDecidingAdvantage(decision)?.plugin === RESOURCES_FIT
+  const isSettled = isOutcome && !resource && !isRejected && !isWeighed
 
   return onNode
     .filter(pod => !pod.departure || onNode.findLast(other => other.name === pod.name) === pod)
@@ -73,11 +75,7 @@ function chooseVerdict(
   if (!checked) return note && { kind: 'passed', texts: listWordings(note.text) }
 
   const key = LID_VERDICTS[checked.rejection?.plugin ?? '']
-  if (verdict && key) return { kind: 'failed', texts: listWordings(t(key, { pod: dropHash(judged!.pod.name) })) }
-
-  // Hexagons can't show a share, which may only count the scheduler's default for pods without requests.
-  if (verdict?.figure && !chart.resource) return { kind: verdict.kind, texts: [t('emptier', { kind: verdict.kind })] }
-  return verdict
+  return key ? { kind: 'failed', texts: listWordings(t(key, { pod: dropHash(judged!.pod.name) })) } : verdict
 }
 
 export function describeJars(context: LabContext, chart: LabChart, describePods: (pods: LabPod[]) => JarPod[]): Jar[] {

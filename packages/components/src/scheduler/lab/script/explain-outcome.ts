@@ -81,7 +81,7 @@ export function explainOutcome(changes: readonly PlannedChange[], pods: PodChang
   const change = changes.at(-1)!
   const last = change.decisions.findLast(({ hasStep }) => hasStep)!
   // Beside another sentence, there is no room to say which pod it replaces.
-  const pod = sentence.params!.pod!
+  const pod = sentence.params!.pod as Text
   const withSubject = (subject: Text) => ({ ...sentence, params: { ...sentence.params, subject } })
   const short = withSubject(pod)
   if (pods.ungated.length === 1 && findPod(pods.ungated, last.attempt.subject))

@@ -28,7 +28,7 @@ function getOwnerId(observed: ObservedPod): string {
 /** A rollback restores the template, and so its hash. */
 function getTemplateId(observed: ObservedPod): string {
   const { labels = {} } = observed.pod.metadata
-  return `${getOwnerId(observed)}/${labels['pod-template-hash'] ?? labels['controller-revision-hash']}`
+  return `${getOwnerId(observed)}#${labels['pod-template-hash'] ?? labels['controller-revision-hash']}`
 }
 
 export function numberVersions({ setup, changes }: RecordedLab): GetVersion {
@@ -37,20 +37,15 @@ export function numberVersions({ setup, changes }: RecordedLab): GetVersion {
     ...after.pods,
     ...after.finished,
   ])
-  const templatesByOwner = new Map<string, string[]>()
-
-  for (const pod of pods) {
-    const known = templatesByOwner.get(getOwnerId(pod)) ?? []
-    templatesByOwner.set(getOwnerId(pod), [...new Set([...known, getTemplateId(pod)])])
-  }
 
   // An owner's versions are neighbours, so that they differ even if the colours repeat.
-  const all = [...templatesByOwner.values()].flat()
+  const owners = [...Map.groupBy(pods, getOwnerId).values()]
+  const all = [...new Set(owners.flat().map(getTemplateId))]
 
   return pod => {
     if (RE_LOAD.test(getOwnerId(pod))) return {}
 
-    const templates = templatesByOwner.get(getOwnerId(pod)) ?? []
+    const templates = all.filter(id => id.startsWith(`${getOwnerId(pod)}#`))
     const version = templates.indexOf(getTemplateId(pod)) + 1
     return { colour: all.indexOf(getTemplateId(pod)), version: templates.length > 1 ? version : undefined }
   }

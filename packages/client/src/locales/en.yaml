@@ -416,7 +416,7 @@ scene:
       updated: '{count, plural, one {updates} other {update}} {objects}'
       unchanged: '{count, plural, one {finds} other {find}} no change'
     outcomes:
-      objects: '{count, number} {isPod, select, true {pod} other {object}}{count, plural, one {} other {s}}'
+      objects: '{count, number} object{count, plural, one {} other {s}}'
       counted: 'The controller counted {current} of {desired, plural, one {# pod} other {# pods}}, so it {action}.'
       surplus: 'The controller counted {current, plural, one {# pod} other {# pods}} instead of {desired}, so it {action}.'
       named: '{position, select, first {{capitalized}} other {{objects}}}'
@@ -436,13 +436,14 @@ scene:
       readiness: '{object} {count, plural, one {is} other {are}} {isReady, select, true {now Ready} other {still {isNoun, select, true {in } other {}}{status}, but no longer Ready}}.'
       pods: '{object} {isBack, select, true {{count, plural, one {is} other {are}} back to} other {now {count, plural, one {has} other {have}}}} {desired, plural, =0 {0 pods} one {{ready} of # pod ready} other {{ready} of # pods ready}}.'
       cells: 'In {object}, {detail}.'
-      cell: '{detail} {change, select, removed {is gone} set {is now {after}} changed {went from {before} to {after}} other {has changed}}'
+      cell: '{detail} {change, select, removed {is gone} set {is now {after}} restored {is back to {after}} changed {went from {before} to {after}} other {has changed}}'
       items: '{object} {isAdded, select, true {now} other {no longer}} {count, plural, one {has} other {have}} the {item}{items, plural, one {} other {s}} {detail}.'
       endpoints: '{object} {change, select, replaced {now lists {pods} instead of {replaced}} removed {no longer lists {pods}} added {now also lists {pods}} ready {now marks {pods} as ready} unready {now marks {pods} as not ready} other {now lists {pods}}}.'
       kept: '{object} kept {count, plural, one {its} other {their}} {ready, plural, one {pod} other {# pods}} throughout.'
       stayed: '{object} stayed {isNoun, select, true {in } other {}}{status}.'
+      caught-up: '{subject} got the missed events on resuming.'
       unchanged: No {kind} changed.
-      untouched: 'The {verb, select, patch {patch} label {label} annotate {annotation} cordon {cordon} taint {taint} last {last command} other {previous command}} changed no {kind}.'
+      untouched: 'The {verb, select, patch {patch} label {label} annotate {annotation} cordon {cordon} taint {taint} other {previous command}} changed no {kind}.'
     unwatched: These watches are only for {resources}.
     skipped: 'Not shown: other resources, and routine revisions in etcd.'
     resumed: '{subject} {count, plural, one {resumes} other {resume}} from {versions, plural, one {resourceVersion {resourceVersion}} other {their last resourceVersion}}. {hasEvents, select, true {The watch cache replays the missed events, in order.} other {No missed event matches.}}'
@@ -488,7 +489,6 @@ scene:
     same-key: the key
     all-keys: all keys
     watched: '{scope} {name}'
-    and: '{first} and {last}'
     sentences: '{first} {last}'
     put: Revision {revision} sets {name}.
     put-leased: '{name} now lives only as long as lease {lease}.'

@@ -3,17 +3,40 @@ import { h } from 'vue'
 
 /** A longer name may wrap, and can make a scene's caption need smaller type. In characters. */
 const MAX_NAME_LENGTH = 25
+const LINE_LENGTH = 72
 const TWO_LINES_LENGTH = 130
+
+const RE_NAME = /[^\s-]+(?:-[^\s-]+)+/g
+/** Names such as `node-2`, and a sentence's article with its next word. */
+const RE_UNBROKEN = /((?<=\. )(?:The|Les?|La) [^\s-]+(?:-[^\s-]+)*|[^\s-]+(?:-[^\s-]+)+)/
+const RE_SENTENCE_END = /(?<=\.) (?=\S)/g
+
+/** Splits between two sentences, if each part fits one line of a scene's caption. */
+function splitLines(text: string): string[] {
+  const splits = Array.from(text.matchAll(RE_SENTENCE_END), ({ index }) => [
+    text.slice(0, index),
+    text.slice(index + 1),
+  ])
+  return splits.findLast(lines => lines.every(({ length }) => length <= LINE_LENGTH)) ?? []
+}
+
+function keepTogether(text: string) {
+  const parts = text.split(RE_UNBROKEN)
+  return parts.map((part, index) => (index % 2 ? h('span', { style: 'white-space: nowrap' }, part) : part))
+}
 
 /**
  * Renders a caption with names such as `node-2` kept on one line. Uses spans, because word joiners would break text
  * search.
  */
 export const CaptionText: FunctionalComponent<{ text: string }> = ({ text }) => {
-  const parts = text.split(/([^\s-]+(?:-[^\s-]+)+)/)
-  const hasLongName = parts.some((part, index) => index % 2 && part.length > MAX_NAME_LENGTH)
+  const hasLongName = text.match(RE_NAME)?.some(({ length }) => length > MAX_NAME_LENGTH)
   if (hasLongName) return h('span', { class: { 'long-caption': text.length > TWO_LINES_LENGTH } }, text)
 
-  return parts.map((part, index) => (index % 2 ? h('span', { style: 'white-space: nowrap' }, part) : part))
+  const [first, last] = text.length > LINE_LENGTH ? splitLines(text) : []
+  if (!first || !last) return keepTogether(text)
+
+  const renderLine = (line: string) => h('span', { class: 'caption-line' }, keepTogether(line))
+  return [renderLine(first), ' ', renderLine(last)]
 }
 CaptionText.props = ['text']

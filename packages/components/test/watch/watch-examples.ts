@@ -126,6 +126,32 @@ export const WATCH_EXAMPLES = {
   },
   drain: { watchers: watch('nodes', 'pods'), setup: [createWeb(1)], writes: ['kubectl drain node-2'] },
   uncordon: { watchers: watch('nodes'), writes: ['kubectl cordon node-2', 'kubectl uncordon node-2'] },
+  drainAndUncordon: {
+    watchers: watch('nodes', 'pods'),
+    setup: [createWeb(1)],
+    writes: ['kubectl drain node-2', 'kubectl uncordon node-2'],
+  },
+  twoPatches: {
+    watchers: watch('configmaps'),
+    setup: [CREATE_SETTINGS],
+    writes: ['mango', 'kiwi'].map(fruit => patchSettings({ data: { fruit } })),
+  },
+  restored: {
+    watchers: watch('configmaps'),
+    setup: [CREATE_SETTINGS],
+    writes: ['mango', 'apple'].map(fruit => patchSettings({ data: { fruit } })),
+  },
+  threeRuns: { watchers: watch('pods'), writes: ['a', 'b', 'c'].map(name => `kubectl run ${name} --image=nginx`) },
+  createAndHeal: { watchers: [CONTROLLER], writes: [createWeb(3), 'kubectl delete pod A'] },
+  downAndUp: {
+    watchers: watch('pods'),
+    setup: [createWeb(2)],
+    writes: [1, 2].map(replicas => `kubectl scale deployment web --replicas=${replicas}`),
+  },
+  caughtUp: {
+    watchers: [{ name: 'dashboard', offline: [1] }],
+    writes: ['kubectl run web --image=nginx', 'kubectl label pod web tier=front'],
+  },
   noControllers: {
     watchers: watch('deployments', 'pods'),
     setup: [createWeb(1), 'stop controllers'],

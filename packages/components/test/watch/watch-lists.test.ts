@@ -30,8 +30,8 @@ describe('the opening list', () => {
   it('is in the first step, with the objects that exist', async () => {
     const [first, second, ...others] = (await listCharts(input)).map(({ panels }) => formatRows(panels[0]!).join('; '))
 
-    expect(first).toMatch(/^… 1 more; listed old.*; no events$/)
-    expect(second).toMatch(/^… 1 more; listed old.*; > ADDED new/)
+    expect(first).toMatch(/^listed old \+1; no events$/)
+    expect(second).toMatch(/^listed old \+1; > ADDED new$/)
     expect(others).toEqual([])
   })
 

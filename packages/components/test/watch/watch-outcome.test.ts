@@ -21,7 +21,8 @@ const LAST_CAPTIONS: Record<Example, string> = {
   twoWorkloads:
     'The ReplicaSet controller deleted pod A. The ReplicaSet controller created pod B, which is now Running on node-1.',
   patch: 'In ConfigMap settings, data.fruit went from apple to mango. No pod changed.',
-  patchAndRestart: 'The patch changed no pod. The restart replaced A with B.',
+  patchAndRestart:
+    'In ConfigMap settings, data.fruit went from apple to mango. The patch changed no pod. The restart replaced A with B.',
   label: 'ConfigMap settings now has the label env=dev.',
   finalizer: 'ConfigMap settings is marked for deletion, but a finalizer still keeps it in etcd.',
   namespace: 'Namespace staging is now gone from etcd. The namespace controller deleted pod web (staging).',
@@ -38,6 +39,14 @@ const LAST_CAPTIONS: Record<Example, string> = {
   tooLarge: 'No node fits pod web: “4 Insufficient cpu, 1 node(s) had untolerated taint(s)”.',
   drain: 'node-2 is now Ready, SchedulingDisabled. The ReplicaSet controller created B to replace A.',
   uncordon: 'node-2 is Ready again. 4 nodes stayed Ready.',
+  drainAndUncordon: 'The ReplicaSet controller created B to replace A. node-2 is Ready again. 4 nodes stayed Ready.',
+  twoPatches: 'In ConfigMap settings, data.fruit went from apple to kiwi.',
+  restored: 'In ConfigMap settings, data.fruit is back to apple.',
+  threeRuns: 'kubectl created pods a, b and c, which are now Running.',
+  createAndHeal: 'The controller counted 2 of 3 pods, so it created D to replace A. Pods B and C stayed Running.',
+  downAndUp:
+    'The ReplicaSet controller deleted pod A. The ReplicaSet controller created pod C, which is now Running on node-2.',
+  caughtUp: 'Pod web now has the label tier=front. dashboard got the missed events on resuming.',
   noControllers: 'Deployment web now has 1 of 3 pods ready. No pod changed.',
 }
 
@@ -61,11 +70,19 @@ it.each([
   ['namespace', 'DELETED staging'],
   ['heal', 'MODIFIED A'],
   ['job', 'MODIFIED backup'],
+  ['drainAndUncordon', 'MODIFIED node-2'],
 ] as const)('highlights the row that the last caption of %s is about', async (name, row) => {
   const chart = (await prepareAndPlay(scene, WATCH_EXAMPLES[name])).at(-1)!.chart as WatchPanelsChart
   const highlighted = chart.panels.flatMap(({ rows }) => rows).filter(({ isHighlighted }) => isHighlighted)
 
   expect(highlighted.map(({ label, text }) => `${label} ${text}`)).toEqual([row])
+})
+
+it('gives objects their article in French', async () => {
+  const captions = await getWatchCaptions(WATCH_EXAMPLES.heal, 'fr')
+
+  expect(captions.join()).toContain('crée le pod D.')
+  expect(captions.join()).not.toMatch(/\bde les? /)
 })
 
 it('keeps the last step’s own caption for an author who has written the others', async () => {

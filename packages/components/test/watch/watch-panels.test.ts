@@ -93,7 +93,7 @@ it('folds any items without losing one, and keeps the most important', () => {
     fc.array(item, { minLength: 1, maxLength: 30 }),
     fc.integer({ min: 4, max: 9 }),
     (items, room) => {
-      const folded = foldItems(items, { room, foldSize: 1 })
+      const folded = foldItems(items, room, 1)
       const highest = Math.min(...items.map(({ priority }) => priority))
 
       expect(folded.flat()).toEqual(items)
@@ -143,7 +143,7 @@ describe('the last page', () => {
 
     expect(cards[0]!.subject).toBe('ConfigMap settings')
     expect(formatRows(panels[0]!).slice(-2)).toEqual(['MODIFIED settings [c]', 'no event after “rollout restart”'])
-    expect(formatRows(panels[1]!).join('; ')).toMatch(/no event after “patch”; .*ADDED B.*DELETED A/)
+    expect(formatRows(panels[1]!).join('; ')).toMatch(/^listed A Running; no event after “patch”; .*ADDED B.*DELETED A/)
   })
 
   it('has each of a Job’s completions', async () => {
@@ -170,6 +170,24 @@ describe('the last page', () => {
 
     expect(frontend!.at(-1)).toBe('> DELETED a Running app=web (no longer matches)')
     expect(audit!.at(-1)).toBe('> MODIFIED a Running [<none>]')
+  })
+
+  it('keeps the rows of all that its caption says, and counts the others', async () => {
+    const { panels } = (await listCharts({ ...CHAIN, writes: [`${CHAIN.writes[0]} --replicas=2`] })).at(-1)!
+
+    expect(panels.flatMap(formatRows)).toContainEqual(expect.stringMatching(/^> MODIFIED web \[2\/2\]/))
+    expect(panels[2]!.fold).toMatch(/^… \d more$/)
+    expect(sum(panels.map(({ rowLines }) => rowLines))).toBeLessThanOrEqual(7)
+  })
+
+  it('names no key after the sleep in which a lease expires', async () => {
+    const [rows] = await playRows({
+      watchers: [{ name: 'A', key: 'a' }],
+      setup: [`ID=$(etcdctl lease grant 10 | cut -d' ' -f2)`, 'etcdctl put b 1 --lease=$ID'],
+      writes: ['etcdctl put a 1', 'sleep 15'],
+    })
+
+    expect(rows!.at(-1)).toBe('no event after “sleep”')
   })
 
   it('says that a panel has got nothing', async () => {

@@ -53,8 +53,6 @@ export interface PodWatcher {
 export interface WatchChart {
   type: 'watch'
   pod: string
-  /** The pod's key. */
-  etcdKey?: string
   /** The last revisions, oldest first. Those that changed the pod have its node. */
   revisions: readonly { number: number; node?: Text }[]
   /** The pod's events in the watch cache. */

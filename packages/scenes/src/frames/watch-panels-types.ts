@@ -15,8 +15,8 @@ interface WatchItem {
 
 /** An entry in etcd's column. */
 export interface WatchCard extends WatchItem {
-  /** Only a `revision` changes a key. A `fold` counts the revisions that are left out. */
-  kind: 'revision' | 'command' | 'failure' | 'fold'
+  /** Only a `revision` changes a key. */
+  kind: 'revision' | 'command' | 'failure'
   /** There are several if one writer does the same to several objects. */
   revisions: readonly number[]
   subject: Text
@@ -44,8 +44,8 @@ export interface WatchRow extends WatchItem {
   note?: Text
   /** The note has a line of its own. */
   isNoteBelow?: boolean
-  /** Rows before it are left out, and are counted elsewhere in the panel. */
-  followsGap?: boolean
+  /** Changes after it are left out, and are counted elsewhere in the panel. */
+  precedesGap?: boolean
 }
 
 /** The watchers of one name. */
@@ -61,7 +61,7 @@ export interface WatchPanel {
   titleLines: number
   rowLines: number
   rows: readonly WatchRow[]
-  /** Counts the rows that are left out, in the title, if the panel has no line for that. */
+  /** Counts the rows that are left out, beside the headers or else in the title, if no rows do. */
   fold?: Text
   isOffline?: boolean
 }

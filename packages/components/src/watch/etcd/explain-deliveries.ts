@@ -1,7 +1,7 @@
-import type { Phrase, Text } from '#scenes/frames'
+import type { Phrase } from '#scenes/frames'
 import type { EtcdWatcher } from './etcd-input.ts'
 import type { EtcdDelivery, EtcdStep } from './recording-types.ts'
-import { fitsInCaption } from '../script/phrases.ts'
+import { nameWatchers } from '../script/sentences.ts'
 import { createPhrase } from './phrases.ts'
 
 /** The most surprising first, because a caption has room for only a few. */
@@ -32,13 +32,6 @@ function findReason(step: EtcdStep, watcher: EtcdWatcher, delivery: EtcdDelivery
   return events.length > 0 ? 'notified' : 'future'
 }
 
-function formatNames(names: readonly string[]): Text {
-  if (!fitsInCaption(names.join(', '))) return { key: 'scene.watch.watchers', params: { count: names.length } }
-
-  const last = names.at(-1)!
-  return names.length > 1 ? createPhrase('and', { first: names.slice(0, -1).join(', '), last }) : last
-}
-
 /** Says why each client gets events or not. Those with the same reason share a sentence. */
 export function explainDeliveries(step: EtcdStep, watchers: readonly EtcdWatcher[]): Phrase[] {
   const explained = watchers.map((watcher, index) => {
@@ -57,7 +50,7 @@ export function explainDeliveries(step: EtcdStep, watchers: readonly EtcdWatcher
     const group = clients.filter(other => other.reason === reason && other.from === from)
     if (group[0] !== client) return []
 
-    const subject = formatNames(group.map(({ name }) => name))
-    return createPhrase(`reasons.${reason}`, { subject, count: group.length, scope, from, message })
+    const names = nameWatchers(group.map(({ name }) => name))
+    return createPhrase(`reasons.${reason}`, { ...names, scope, from, message })
   })
 }

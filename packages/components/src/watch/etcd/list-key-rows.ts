@@ -44,16 +44,9 @@ function listRequests(deliveries: readonly EtcdDelivery[], step: number): StoryR
   return requests
     .filter((request, index) => requests.findIndex(other => other.startRevision === request.startRevision) === index)
     .map(({ startRevision, isResume, error }) => {
-      const params = { revision: String(startRevision) }
-      if (error)
-        return createNotice(step, createPanelPhrase('canceled'), createPanelPhrase('is-compacted', params), {
-          kind: 'error',
-          isResponse: true,
-        })
-
-      return createNotice(step, createPanelPhrase(isResume ? 'resumed' : 'opened'), createPanelPhrase('from', params), {
-        isResponse: true,
-      })
+      const label = error ? 'canceled' : isResume ? 'resumed' : 'opened'
+      const text = createPanelPhrase(error ? 'is-compacted' : 'from', { revision: String(startRevision) })
+      return createNotice(step, createPanelPhrase(label), text, { kind: error ? 'error' : 'notice', isResponse: true })
     })
 }
 
@@ -76,7 +69,7 @@ function listStepRows(
   }
 
   const verb = action.type === 'failure' ? action.verb : (COMMANDS[action.type] ?? action.type)
-  const command = changes.length === 1 ? `${verb} ${changes[0]!.key}` : verb
+  const command = changes.length === 1 && verb === action.type ? `${verb} ${changes[0]!.key}` : verb
   return [{ ...createSilence(step, command), priority: PRIORITY.change }]
 }
 

@@ -1,5 +1,5 @@
 /** etcd's column of cards. Lengths are in px. */
-import type { ChartCanvas, LabelStyle } from '#scenes/charts'
+import type { ChartCanvas } from '#scenes/charts'
 import type { Box, Motion, Shape } from '#scenes/shapes'
 import type { Card, PanelsChart } from './layout.ts'
 import { sum } from '#compiler/sum'
@@ -58,7 +58,7 @@ function listLines(card: Card, columnWidth: number): number[] {
 }
 
 function measureHeight(card: Card, lines: readonly number[]): number {
-  return measureCard(card.kind, sum(lines) + Number(card.writer !== undefined))
+  return measureCard(sum(lines) + Number(card.writer !== undefined))
 }
 
 export function measureCardsHeight(chart: PanelsChart, width: number): number {
@@ -80,7 +80,7 @@ export function layOutCards(chart: PanelsChart, etcd: Box): CardLayout[] {
   let y = etcd.y + TITLE_HEIGHT + CARD_SPACING.gap
   return cards.map(({ card, lines }) => {
     const height = measureHeight(card, lines)
-    const box = createBox(etcd.x + INSET, y, etcd.w - 2 * INSET, height - (card.kind === 'fold' ? 0 : CARD_SPACING.gap))
+    const box = createBox(etcd.x + INSET, y, etcd.w - 2 * INSET, height - CARD_SPACING.gap)
 
     y += height
     return { card, box, lines }
@@ -94,7 +94,6 @@ function getPaint({ kind, isHighlighted, isCompacted }: Card) {
   const plain = { subject: ink, text: ink, number: green, writer: soft }
   const dashed = { fill: paper, width: isHighlighted ? 2.5 : 1.5, dash: '6 4' }
 
-  if (kind === 'fold') return { ...plain, subject: soft, box: undefined }
   if (kind === 'failure') return { ...plain, subject: red, box: { ...dashed, stroke: red } }
   if (kind === 'command') return { ...plain, box: { ...dashed, stroke: soft } }
   if (isCompacted) return { subject: soft, text: soft, number: soft, writer: soft, box: { fill: raised } }
@@ -114,13 +113,12 @@ function drawCard(canvas: ChartCanvas, { card, box, lines }: CardLayout): Shape[
   const paint = getPaint(card)
   const left = box.x + PADDING
   const width = box.w - 2 * PADDING
-  const top = box.y + (paint.box ? CARD_SPACING.padding / 2 : 0)
+  const top = box.y + CARD_SPACING.padding / 2
   const getLineBox = (line: number, count = 1, w = width) =>
     createBox(left, top + line * LINE_HEIGHT, w, count * LINE_HEIGHT)
 
-  const subjectStyle: LabelStyle = { ...(card.kind === 'fold' ? TEXT_STYLE : SUBJECT_STYLE), fill: paint.subject }
   const subjectBox = getLineBox(0, lines[0], width - measureNumber(card))
-  const shapes = drawFittedText(subjectBox, [{ text: card.subject, style: subjectStyle }])
+  const shapes = drawFittedText(subjectBox, [{ text: card.subject, style: { ...SUBJECT_STYLE, fill: paint.subject } }])
 
   for (const [index, text] of card.details.entries()) {
     const detailBox = getLineBox(sum(lines.slice(0, index + 1)), lines[index + 1])
@@ -138,7 +136,7 @@ function drawCard(canvas: ChartCanvas, { card, box, lines }: CardLayout): Shape[
   }
 
   const texts = shapes.map(shape => (card.isCompacted ? { ...shape, struck: true } : shape))
-  return paint.box ? [fillBox(box, { r: 6, ...paint.box }), ...texts] : texts
+  return [fillBox(box, { r: 6, ...paint.box }), ...texts]
 }
 
 export function drawEtcd(

@@ -60,7 +60,7 @@ function fitFold({ name, watches, fold }: Panel, width: number, isTall: boolean)
   return fits ? fold : fold?.replace(RE_TRAILING_WORDS, '')
 }
 
-/** The watches are at the right, or below the name. A small panel also counts its folded rows there. */
+/** The watches are at the right, or below the name. A panel without headers also counts its folded rows there. */
 function drawTitle(canvas: ChartCanvas, panel: Panel, layout: PanelLayout): Shape[] {
   const { box, titleHeight } = layout
   const fill = getColour(panel.program ?? 'kubectl', 'on')
@@ -68,7 +68,7 @@ function drawTitle(canvas: ChartCanvas, panel: Panel, layout: PanelLayout): Shap
   const baseline = getBaseline({ ...box, h: TITLE_HEIGHT })
   const isTall = titleHeight > TITLE_HEIGHT
 
-  const fold = fitFold(panel, box.w - 2 * INDENT, isTall)
+  const fold = showsHeaders(panel, layout) ? undefined : fitFold(panel, box.w - 2 * INDENT, isTall)
   const foldWidth = fold ? measureLabel(fold, TEXT_STYLE) + COLUMN_GAP : 0
   const width = box.w - 2 * INDENT - foldWidth
   const fullWatches = canvas.t('watch', { subject: panel.watches })
@@ -93,12 +93,16 @@ function drawTitle(canvas: ChartCanvas, panel: Panel, layout: PanelLayout): Shap
   return [...shapes, createLabel(box.x + box.w - INDENT, baseline, watches, style)]
 }
 
-function drawHeaders({ headers }: Panel, line: Box, { columns }: PanelLayout['table']): Shape[] {
+/** The count of the folded rows is above the events' types. */
+function drawHeaders({ headers, fold = '' }: Panel, line: Box, { columns }: PanelLayout['table']): Shape[] {
   const baseline = getBaseline(line)
-  return headers.map((header, index) => {
+  const count = fold ? [createLabel(line.x + INDENT, baseline, fold, { ...TEXT_STYLE, fill: soft })] : []
+  const labels = headers.map((header, index) => {
     const { x, w } = columns[index]!
     return createLabel(line.x + x, baseline, header, { ...HEADER_STYLE, fill: soft, maxWidth: w })
   })
+
+  return [...count, ...labels]
 }
 
 /** A changed cell is marked, most strongly in the row that the caption is about. */
@@ -150,7 +154,8 @@ function drawRow(rowLayout: RowLayout, panel: Panel, layout: PanelLayout, eventC
   const weight = row.kind === 'list' || row.kind === 'fold' ? 500 : LABEL_STYLE.weight
   const shapes = row.label ? [createLabel(box.x + INDENT, baseline, row.label, { ...LABEL_STYLE, weight, fill })] : []
 
-  if (row.followsGap) shapes.push(createPath(`M${box.x + INDENT} ${firstLine.y}H${end}`, GAP_LINE))
+  if (row.precedesGap)
+    shapes.push(createPath(`M${box.x + INDENT} ${rowLayout.box.y + rowLayout.box.h}H${end}`, GAP_LINE))
 
   // Beside its row, a note replaces a sentence.
   const sideNote = lines.note === 0 ? row.note : undefined

@@ -10,7 +10,7 @@ export const MIN_ROW_HEIGHT = 23
 export const PANEL_PADDING = 2
 export const BANNER_HEIGHT = 28
 /** What a card takes besides its lines. */
-export const CARD_SPACING = { padding: 2, gap: 3 }
+export const CARD_SPACING = { padding: 6, gap: 4 }
 
 const MAX_COMMAND_LINES = { slide: 2, phone: 5 }
 
@@ -29,7 +29,4 @@ export function measureBody(commands: readonly string[], hasBanner: boolean): nu
 
 export const measureTitle = (lines: number): number => TITLE_HEIGHT + (lines - 1) * MIN_ROW_HEIGHT
 
-/** A fold has no box around it. */
-export function measureCard(kind: string, lines: number): number {
-  return lines * LINE_HEIGHT + (kind === 'fold' ? 0 : CARD_SPACING.padding + CARD_SPACING.gap)
-}
+export const measureCard = (lines: number): number => lines * LINE_HEIGHT + CARD_SPACING.padding + CARD_SPACING.gap

@@ -22,6 +22,7 @@ export const COLUMN_GAP = 14
 export const LABEL_STYLE = { size: MIN_SIZE, weight: 700 }
 export const HEADER_STYLE = { size: MIN_SIZE, weight: 600 }
 
+const FOLD_STYLE = { size: MIN_SIZE }
 const MAX_COLUMN_GAP = 36
 /** From the clearest to the narrowest. */
 const STYLES: readonly LabelStyle[] = [
@@ -39,7 +40,8 @@ export function formatCell({ text, unit }: Row['cells'][number], hasHeaders: boo
 
 function measureLabels(versions: readonly Panel[]): number {
   const rows = versions.flatMap(panel => panel.rows.filter(({ kind }) => kind !== 'fold'))
-  return Math.max(0, ...rows.map(({ label }) => measureLabel(label, LABEL_STYLE)))
+  const folds = versions.map(({ headers, fold = '' }) => (headers.length > 0 ? measureLabel(fold, FOLD_STYLE) : 0))
+  return Math.max(...folds, ...rows.map(({ label }) => measureLabel(label, LABEL_STYLE)))
 }
 
 function measureColumns(versions: readonly Panel[], style: LabelStyle, headers = versions[0]!.headers): number[] {

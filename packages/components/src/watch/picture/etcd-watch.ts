@@ -1,7 +1,7 @@
 /** The API server's one watch on etcd. */
 import type { Box } from '#scenes/shapes'
 import type { WatchContext } from './context.ts'
-import { createBox, createLabel, drawArrow, fadeIn, wipe } from '#scenes/charts'
+import { createBox, createLabel, drawArrow, fadeIn, TRIP, wipe } from '#scenes/charts'
 import { getColour } from '#scenes/shapes'
 import { getBottom, getMiddleY } from './layout.ts'
 import { HEADING_STYLE, layOutCards } from './storage.ts'
@@ -36,7 +36,7 @@ function drawEventArrow(context: WatchContext, stream: Box): void {
   const box = createBox(x, top, layout.cache.x - x, y + ARROW_BOX.halfWidth - top)
   const message = canvas.messages.find(({ from }) => from === 'etcd')
 
-  if (message) canvas.addMessage(message, box, { x }, arrow, wipe('right', times.reported!, times.hop))
+  if (message) canvas.addMessage(message, box, { x }, arrow, wipe('right', times.reported!, TRIP))
   else canvas.add('etcd/event', box, arrow, {})
 }
 

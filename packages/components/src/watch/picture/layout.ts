@@ -1,21 +1,16 @@
 import type { ChartCanvas } from '#scenes/charts'
-/**
- * Lays out the watch chart, in px: etcd with its key, the API server, and a row for each watcher. On a
- * phone, the rows are below the API server.
- */
+/** Lays out etcd, the API server and a row for each watcher, in px. On a phone, the rows are below the API server. */
 import type { Box } from '#scenes/shapes'
 import type { WatchStep } from './read-chart.ts'
 import { createBox } from '#scenes/charts'
 import { VIEW_SIZE } from '#scenes/size'
 import { CONNECTOR_WIDTH, MARGIN } from './columns.ts'
-import { countLines } from './text.ts'
 import { TOKEN } from './tokens.ts'
 
 /** `token` is where an event comes to rest in the stream, and `request` is the arrow that replaces the selector. */
 export type WatcherRow = Record<'watcher' | 'selector' | 'request' | 'stream' | 'token', Box>
 
 export interface WatchLayout {
-  etcdKey?: Box
   etcd: Box
   apiServer: Box
   cache: Box
@@ -25,25 +20,21 @@ export interface WatchLayout {
   rows: WatcherRow[]
 }
 
-export const KEY_PADDING = { x: 7, y: 3 }
 export const SELECTOR_PADDING = { x: 5, y: 0 }
 
 const GAP = 4
 const PADDING = 6
-const MAX_KEY_LINES = 3
-const KEY_LINE_HEIGHT = 23
 
 const ETCD_WIDTH = 148
 const API_SERVER = { x: 252, w: 188, portraitWidth: 177 }
 const PORTRAIT = { columnHeight: 192, marginTop: 24 }
 const CACHE = { left: 24, w: 112, h: 60 }
-/** Without a key below it, etcd still ends this much higher, so that the cache is between the last two streams. */
+/** etcd ends this much higher, so that the cache is between the last two streams. */
 const ETCD_CLEARANCE = 40
 const ETCD_STREAM = { h: 40, marginBottom: 14 }
 
 const CLIENT_WIDTH = 168
 const ROW = { height: 84, gap: 9, streamInset: 12, requestHeight: 34 }
-const COMPACT_ROW = { tokenHeight: 42, streamInset: 8 }
 
 export function insetBox({ x, y, w, h }: Box, padding: { x: number; y: number }): Box {
   return createBox(x + padding.x, y + padding.y, w - 2 * padding.x, h - 2 * padding.y)
@@ -52,36 +43,12 @@ export function insetBox({ x, y, w, h }: Box, padding: { x: number; y: number })
 export const getBottom = ({ y, h }: Box): number => y + h
 export const getMiddleY = ({ y, h }: Box): number => y + h / 2
 
-function measureKeyHeight(steps: readonly WatchStep[], width: number): number {
-  const lineCounts = steps.map(({ etcdKey }) => countLines(etcdKey, width - 2 * KEY_PADDING.x))
-  const lineCount = Math.min(Math.max(...lineCounts), MAX_KEY_LINES)
-  return lineCount > 0 ? lineCount * KEY_LINE_HEIGHT + 2 * KEY_PADDING.y : 0
-}
+function layOutColumns({ isPortrait }: ChartCanvas): Pick<WatchLayout, 'etcd' | 'apiServer'> {
+  const height = isPortrait ? PORTRAIT.columnHeight : VIEW_SIZE.height - 2 * MARGIN
 
-/** The key is below etcd, or above it on a phone. */
-function layOutColumns(
-  canvas: ChartCanvas,
-  steps: readonly WatchStep[],
-): Pick<WatchLayout, 'etcd' | 'etcdKey' | 'apiServer'> {
-  const top = MARGIN
-  const keyWidth = canvas.isPortrait ? canvas.width - 2 * MARGIN : API_SERVER.x - MARGIN - PADDING
-  const keyHeight = measureKeyHeight(steps, keyWidth)
-  const keySpace = keyHeight && keyHeight + GAP
-
-  if (canvas.isPortrait) {
-    const height = PORTRAIT.columnHeight
-    return {
-      etcdKey: keyHeight > 0 ? createBox(MARGIN, top, keyWidth, keyHeight) : undefined,
-      etcd: createBox(MARGIN, top + keySpace, ETCD_WIDTH, height),
-      apiServer: createBox(API_SERVER.x, top + keySpace, API_SERVER.portraitWidth, height),
-    }
-  }
-
-  const bottom = VIEW_SIZE.height - MARGIN
   return {
-    etcdKey: keyHeight > 0 ? createBox(MARGIN, bottom - keyHeight, keyWidth, keyHeight) : undefined,
-    etcd: createBox(MARGIN, top, ETCD_WIDTH, bottom - top - (keySpace || ETCD_CLEARANCE)),
-    apiServer: createBox(API_SERVER.x, top, API_SERVER.w, bottom - top),
+    etcd: createBox(MARGIN, MARGIN, ETCD_WIDTH, isPortrait ? height : height - ETCD_CLEARANCE),
+    apiServer: createBox(API_SERVER.x, MARGIN, isPortrait ? API_SERVER.portraitWidth : API_SERVER.w, height),
   }
 }
 
@@ -90,12 +57,8 @@ function layOutRow(cell: Box): WatcherRow {
   const top = cell.y + (cell.h - height) / 2
   const streamWidth = cell.w - CLIENT_WIDTH
 
-  const isCompact = height < ROW.height
-  const tokenHeight = isCompact ? COMPACT_ROW.tokenHeight : TOKEN.h
-  const token = createBox(cell.x + streamWidth - PADDING - TOKEN.w, top + height - tokenHeight, TOKEN.w, tokenHeight)
-  const streamInset = isCompact ? COMPACT_ROW.streamInset : ROW.streamInset
-  const stream = insetBox({ ...token, x: cell.x, w: streamWidth }, { x: 0, y: streamInset })
-
+  const token = createBox(cell.x + streamWidth - PADDING - TOKEN.w, top + height - TOKEN.h, TOKEN.w, TOKEN.h)
+  const stream = insetBox({ ...token, x: cell.x, w: streamWidth }, { x: 0, y: ROW.streamInset })
   const selectorHeight = token.y - top - MARGIN
 
   return {
@@ -136,7 +99,7 @@ function layOutRows(
 
 /** Takes all the steps, so that only cards and tokens move between them. */
 export function layOutWatch(canvas: ChartCanvas, steps: readonly WatchStep[]): WatchLayout {
-  const columns = layOutColumns(canvas, steps)
+  const columns = layOutColumns(canvas)
   const { etcd, apiServer } = columns
   const left = etcd.x + etcd.w
   const etcdStream = createBox(

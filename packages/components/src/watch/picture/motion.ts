@@ -17,8 +17,6 @@ const ENTRANCE_INSET = 2
 
 /** A time is missing if that doesn't happen in the step. */
 export interface WatchTimes {
-  /** How long a message takes on its way to the watch cache. */
-  hop: number
   /** When the API server has the request. */
   requested: number
   stored?: number
@@ -48,28 +46,26 @@ function planDepartures({ messages }: ChartCanvas, { watchers }: WatchStep, atSt
   return departures
 }
 
-/** A step that both writes and delivers moves faster. */
 export function planTimes(canvas: ChartCanvas, step: WatchStep): WatchTimes {
   const { messages } = canvas
   const isRequesting = messages.some(({ from, to }) => to === 'api' && from !== 'etcd')
   const isStoring = messages.some(({ to }) => to === 'etcd')
   const isReporting = messages.some(({ from }) => from === 'etcd')
-  const hop = isStoring && step.watchers.some(({ event }) => event) ? CHANGE : TRIP
 
-  const requested = isRequesting ? LEAD + hop : LEAD
+  const requested = isRequesting ? LEAD + TRIP : LEAD
   // The close-up leaves out the writer, so its revision just appears.
   const appeared = step.closeUp && isReporting ? LEAD : undefined
-  const stored = isStoring ? requested + PAUSE + Math.min(hop, STORE_DURATION) : appeared
+  const stored = isStoring ? requested + PAUSE + STORE_DURATION : appeared
   const reportable = stored === undefined ? requested : stored + CHANGE + PAUSE
   const reported = isReporting ? reportable : undefined
-  const cached = isReporting ? reportable + hop : undefined
+  const cached = isReporting ? reportable + TRIP : undefined
 
   const dispatched = cached === undefined ? reportable : cached + PAUSE
   const atStream = dispatched + CHANGE
   const departures = planDepartures(canvas, step, atStream)
   const getDeparture = (message?: TimedMessage) => (message ? departures.get(message.turn)! : atStream + PAUSE)
 
-  return { hop, requested, stored, reported, dispatched, atStream, getDeparture }
+  return { requested, stored, reported, dispatched, atStream, getDeparture }
 }
 
 /** Where a token enters its stream. */

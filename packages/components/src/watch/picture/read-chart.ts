@@ -36,7 +36,7 @@ export interface Watcher {
   request?: string
 }
 
-export interface WatchStep extends Pick<WatchChart, 'etcdKey' | 'fanOut'> {
+export interface WatchStep extends Pick<WatchChart, 'fanOut'> {
   stored: readonly StoredRevision[]
   /** `idle` if the step's write hasn't reached the watch cache. */
   cacheState: 'empty' | 'idle' | 'current'
@@ -52,9 +52,8 @@ function getCacheState({ cache, revisions }: Localized<WatchChart>): WatchStep['
 export function readWatchStep({ chart, messages = [] }: LocalizedFrame): WatchStep | undefined {
   if (chart?.type !== 'watch') return undefined
 
-  const { pod, revisions, cache, watchers, etcdKey, fanOut, closeUp } = chart
+  const { pod, revisions, cache, watchers, fanOut, closeUp } = chart
   return {
-    etcdKey,
     fanOut,
     closeUp,
     stored: revisions.map(({ number, node }, index) =>

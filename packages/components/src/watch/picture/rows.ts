@@ -8,7 +8,7 @@ import { getColour, ink, soft } from '#scenes/shapes'
 import { drawClient } from './clients.ts'
 import { insetBox, SELECTOR_PADDING } from './layout.ts'
 import { animateConversion, getEntrance, OVERLAP } from './motion.ts'
-import { drawFittedText, findFitting } from './text.ts'
+import { drawFittedText, fitsLine } from './text.ts'
 import { drawBarrier, drawChevrons, drawEventToken, drawStream } from './tokens.ts'
 
 interface Row extends Watcher {
@@ -48,7 +48,7 @@ function drawOpenStream({ step }: WatchContext, { boxes: { stream, token }, even
   const style = { weight: 700, fill: colour }
 
   const room = token.x - stream.x - paddingLeft - gap
-  const isCovered = event && !findFitting([text], room, style)
+  const isCovered = event && !fitsLine(text, room, style)
   const label = createLabel(stream.x + paddingLeft, getLabelBaseline(stream), text, {
     ...style,
     maxWidth: event && room,
@@ -70,19 +70,18 @@ function drawShutGate({ canvas }: WatchContext, stream: Box, node: string): Shap
 }
 
 /** It is just above its stream, and rises to make room for a token. It is highlighted if it converts the event. */
-function drawSelector({ canvas, times }: WatchContext, { id, selector, boxes, event, isConverted, sentAt }: Row): void {
+function drawSelector({ canvas, times }: WatchContext, { id, selector, boxes, isConverted, sentAt }: Row): void {
   if (selector === undefined) return
 
   const rise = boxes.stream.y - SELECTOR_GAP - (boxes.selector.y + boxes.selector.h)
-  const box = event ? boxes.selector : { ...boxes.selector, y: boxes.selector.y + rise }
+  const box = boxes.selector
   const textBox = insetBox(box, SELECTOR_PADDING)
 
   // A description, such as "all pods", isn't code.
-  const mono = selector.includes('=') && findFitting([selector], textBox.w, { mono: true }) !== undefined
+  const mono = selector.includes('=') && fitsLine(selector, textBox.w, { mono: true })
   const drawText = (fill: string) => drawFittedText(textBox, [{ text: selector, style: { mono, fill } }])
 
   const partId = `selector/${id}`
-  if (!event) return canvas.add(partId, box, drawText(soft))
   if (!isConverted) return canvas.add(partId, box, drawText(ink), slideIn(0, rise, times.dispatched))
 
   const highlighted = [fillBox(insetBox(box, { x: 0, y: 2 }), { r: 5, fill: HIGHLIGHT.fill }), drawText(HIGHLIGHT.text)]

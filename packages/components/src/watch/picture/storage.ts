@@ -1,12 +1,10 @@
-/** The left half of the watch chart: etcd's revisions and the current key. */
+/** The left half of the watch chart: etcd's revisions. */
 import type { Box, Shape } from '#scenes/shapes'
 import type { WatchContext } from './context.ts'
 import type { StoredRevision } from './read-chart.ts'
-import { centreLabel, createBox, createLabel, fadeIn, fillBox, measureLabel, slideIn } from '#scenes/charts'
+import { centreLabel, createBox, createLabel, fillBox, measureLabel, slideIn } from '#scenes/charts'
 import { createPath, faint, getColour, paper, soft } from '#scenes/shapes'
 import { drawColumn } from './columns.ts'
-import { insetBox, KEY_PADDING } from './layout.ts'
-import { drawFittedText } from './text.ts'
 import { drawPodMark } from './tokens.ts'
 
 export const HEADING_STYLE = { anchor: 'middle', weight: 700, size: 21 } as const
@@ -16,8 +14,6 @@ const CARDS_TOP = 69
 const POD_CARD = { h: 84, middle: 29, radius: 22, inset: 32, numberSize: 32, baseline: 41, noteHeight: 34 }
 const CARD = { margin: 7, gap: 5, padding: 7, slideDistance: 40 } as const
 const PLACEHOLDER = { h: 29, numberSize: 22, baseline: 22, barGap: 14 }
-/** It joins the key to etcd. */
-const KEY_STEM_WIDTH = 24
 
 export function drawStorageColumns({ canvas, layout: { etcd, apiServer } }: WatchContext): void {
   const style = { ...HEADING_STYLE, fill: getColour('etcd') }
@@ -25,21 +21,6 @@ export function drawStorageColumns({ canvas, layout: { etcd, apiServer } }: Watc
 
   canvas.add('etcd', etcd, [drawColumn('etcd', etcd), heading])
   canvas.add('api', apiServer, drawColumn('kube-apiserver', apiServer))
-}
-
-export function drawEtcdKey({ canvas, step, layout: { etcd, etcdKey: box }, times }: WatchContext): void {
-  if (!box || !step.etcdKey) return
-
-  const colour = getColour('etcd')
-  const [upper, lower] = box.y < etcd.y ? [box, etcd] : [etcd, box]
-  const stem = `M${etcd.x + etcd.w / 2} ${upper.y + upper.h}V${lower.y}`
-  const shapes = [
-    createPath(stem, { stroke: colour, width: KEY_STEM_WIDTH, cap: 'butt' }),
-    fillBox(box, { fill: paper, stroke: colour, width: 2 }),
-    drawFittedText(insetBox(box, KEY_PADDING), [{ text: step.etcdKey, style: { fill: colour } }]),
-  ]
-
-  canvas.add('etcd/key', box, shapes, times.stored !== undefined && fadeIn(times.stored))
 }
 
 /** The talk's pod is beside the number, above its node. */

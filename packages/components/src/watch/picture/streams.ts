@@ -9,7 +9,7 @@ import { layOutWatch } from './layout.ts'
 import { planTimes } from './motion.ts'
 import { readWatchStep } from './read-chart.ts'
 import { drawWatcherRows } from './rows.ts'
-import { drawEtcd, drawEtcdKey, drawStorageColumns } from './storage.ts'
+import { drawEtcd, drawStorageColumns } from './storage.ts'
 import { drawWatchCache } from './watch-cache.ts'
 import { drawWrite } from './write.ts'
 
@@ -21,7 +21,6 @@ export function drawWatchStreams(canvas: ChartCanvas, frames: readonly Localized
   const followsCloseUp = !step.closeUp && steps[canvas.frame.index - 1]?.closeUp !== undefined
   const context = { canvas, step, layout, times, followsCloseUp }
 
-  drawEtcdKey(context)
   drawStorageColumns(context)
   drawEtcd(context)
   if (canvas.isPortrait) drawPortraitConnector(canvas, layout.apiServer, layout.area.y + layout.area.h)

@@ -53,13 +53,9 @@ export function countLines(text: string | undefined, width: number, style: Label
   return text ? wrapParagraph({ text, style: { ...style, size: MIN_SIZE } }, width).length : 0
 }
 
-/** The first text that fits in one line at the smallest size. */
-export function findFitting(
-  texts: readonly (string | undefined)[],
-  width: number,
-  style: LabelStyle = {},
-): string | undefined {
-  return texts.find(text => text && measureLabel(text, { ...style, size: MIN_SIZE }) <= width)
+/** At the smallest size. */
+export function fitsLine(text: string, width: number, style: LabelStyle): boolean {
+  return measureLabel(text, { ...style, size: MIN_SIZE }) <= width
 }
 
 /** Draws paragraphs in the vertical middle of a box, wrapped and shrunk as needed. */

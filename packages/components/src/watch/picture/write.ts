@@ -8,7 +8,7 @@ import { HEADER_HEIGHT, MARGIN } from './columns.ts'
 import { getMiddleY, insetBox } from './layout.ts'
 import { PAUSE } from './motion.ts'
 import { layOutCards } from './storage.ts'
-import { drawFittedText, findFitting, MIN_SIZE } from './text.ts'
+import { drawFittedText, fitsLine, MIN_SIZE } from './text.ts'
 import { ARROW_BOX, drawHorizontalArrow } from './tokens.ts'
 
 interface Request extends Watcher {
@@ -28,7 +28,7 @@ const STORE_BEND = 50
 function drawPill({ text, box }: Request, fill: string, textColour: string): Shape[] {
   const maxWidth = box.w - 2 * PILL.margin
   const codeStyle = { mono: true, weight: 700, size: box.h < PILL.h ? MIN_SIZE : PILL.size }
-  const isCode = findFitting([text], maxWidth - 2 * PILL.padding, codeStyle) !== undefined
+  const isCode = fitsLine(text, maxWidth - 2 * PILL.padding, codeStyle)
   const style = isCode ? codeStyle : { size: MIN_SIZE, weight: 650 }
   const padding = isCode ? PILL.padding : PILL.narrowPadding
 
@@ -50,24 +50,14 @@ function drawRequest(request: Request): Shape[] {
   return text ? [...arrow, ...drawPill(request, colour, getColour(program, 'on'))] : arrow
 }
 
-/** A watcher's request is flatter if a token follows below it. */
-function listRequests({ step: { watchers }, layout }: WatchContext): Request[] {
-  return watchers.flatMap((watcher, index) => {
-    const { request, selector } = layout.rows[index]!
-    const box = watcher.event ? { ...request, y: selector.y, h: Math.min(selector.h, request.h) } : request
-    return watcher.request === undefined ? [] : [{ ...watcher, text: watcher.request, box }]
-  })
-}
-
-/** If the step ends with the write, the arrow leads to its card. Otherwise it keeps clear of the events' arrows. */
+/** On a slide, the arrow leads to the revision's card. */
 function routeStoreArrow(context: WatchContext, request: Box): [x: number, y: number][] {
-  const { canvas, step, layout } = context
+  const { canvas, layout } = context
   const { etcd, apiServer } = layout
   const left = etcd.x + etcd.w + MARGIN
   const card = layOutCards(context).at(-1)?.box
 
-  if (!card || canvas.isPortrait || step.cacheState === 'current')
-    return [apiServer.x, left].map(x => [x, apiServer.y + STORE_ARROW_TOP])
+  if (!card || canvas.isPortrait) return [apiServer.x, left].map(x => [x, apiServer.y + STORE_ARROW_TOP])
 
   const y = getMiddleY(request)
   const start = y > apiServer.y + HEADER_HEIGHT ? apiServer.x + apiServer.w : apiServer.x
@@ -80,11 +70,8 @@ function routeStoreArrow(context: WatchContext, request: Box): [x: number, y: nu
 }
 
 function drawStoreArrow(context: WatchContext, request: Request): void {
-  const {
-    canvas,
-    layout: { apiServer },
-    times,
-  } = context
+  const { canvas, layout, times } = context
+  const { apiServer } = layout
   const message = canvas.messages.find(({ to }) => to === 'etcd')
   if (!message) return
 
@@ -107,16 +94,20 @@ function drawStoreArrow(context: WatchContext, request: Request): void {
 }
 
 export function drawWrite(context: WatchContext): void {
-  const { canvas, times } = context
+  const { canvas, step, layout, times } = context
   const message = canvas.messages.find(({ from, to }) => to === 'api' && from !== 'etcd')
-  const requests = listRequests(context)
-  if (!message || requests.length === 0) return
+  const index = step.watchers.findIndex(({ request }) => request !== undefined)
+  const watcher = step.watchers[index]
+  if (!message || !watcher) return
 
-  const first = requests[0]!.box
-  const last = requests.at(-1)!.box
-  const shapes = requests.map(drawRequest)
-  const motion = wipe('left', LEAD, times.requested - LEAD)
-  canvas.addMessage(message, { ...first, h: last.y + last.h - first.y }, { x: first.x + first.w }, shapes, motion)
-
-  drawStoreArrow(context, requests[0]!)
+  const box = layout.rows[index]!.request
+  const request = { ...watcher, text: watcher.request!, box }
+  canvas.addMessage(
+    message,
+    box,
+    { x: box.x + box.w },
+    drawRequest(request),
+    wipe('left', LEAD, times.requested - LEAD),
+  )
+  drawStoreArrow(context, request)
 }

@@ -1,4 +1,4 @@
-/** Compares an object's state before the last command with its last, in the terms of its panel's columns. */
+/** Compares an object's first state with its last, in the terms of its panel's columns. */
 import type { Unstructured } from '#cluster/apiserver'
 import type { Phrase } from '#scenes/frames'
 import type { ObjectColumn } from './list-columns.ts'
@@ -68,19 +68,22 @@ function comparePodCounts(printer: ObjectPrinter, history: ObjectHistory): Compa
   return ['pods', { ...counts, isBack: String(isBack) }]
 }
 
-/** `isBrief` leaves out the earlier value. */
-function describeCellChange(column: ObjectColumn, earlier: Unstructured, last: Unstructured, isBrief: boolean): Phrase {
-  const detail = column.header
-  const before = column.getCell(earlier)
-  const after = column.getCell(last)
+/** `wording` says whether to quote the earlier value, to leave it out, or that the last one is the first again. */
+function describeCellChange(
+  { header: detail, getCell }: ObjectColumn,
+  earlier: Unstructured,
+  last: Unstructured,
+  wording: 'changed' | 'set' | 'restored',
+): Phrase {
+  const before = getCell(earlier)
+  const after = getCell(last)
 
   if (isEmpty(after)) return createOutcome('cell', { detail, change: 'removed' })
   if (after === HIDDEN || after.length > MAX_VALUES_LENGTH) return createOutcome('cell', { detail, change: 'hidden' })
 
-  const isLong = before.length + after.length > MAX_VALUES_LENGTH
-  if (isBrief || isLong || isEmpty(before) || before === HIDDEN)
-    return createOutcome('cell', { detail, change: 'set', after })
-  return createOutcome('cell', { detail, change: 'changed', before, after })
+  const isQuotable = before.length + after.length <= MAX_VALUES_LENGTH && !isEmpty(before) && before !== HIDDEN
+  if (wording === 'changed' && isQuotable) return createOutcome('cell', { detail, change: wording, before, after })
+  return createOutcome('cell', { detail, change: wording === 'restored' ? wording : 'set', after })
 }
 
 function compareItems(
@@ -101,18 +104,20 @@ function compareItems(
   return ['items', { item, items: items.length, detail: items.join(', '), isAdded: String(added.length > 0) }]
 }
 
-/** The first two columns that differ. */
-function compareColumns({ before, after, columns }: ObjectHistory): Comparison | undefined {
-  if (!before) return undefined
+/** The first two columns that differ, or else that the last command has restored. */
+function compareColumns({ before, previous, after, columns }: ObjectHistory): Comparison | undefined {
+  const isRestored = before !== undefined && !columns.some(({ hasChanged }) => hasChanged(before, after))
+  const earlier = isRestored ? previous : before
+  if (!earlier) return undefined
 
-  const changed = columns.filter(({ hasChanged }) => hasChanged(before, after))
+  const changed = columns.filter(({ hasChanged }) => hasChanged(earlier, after))
   const [first, second] = groupBy(changed, ({ header }) => header).map(group => group[0]!)
   if (!first) return undefined
 
-  const opening = describeCellChange(first, before, after, false)
-  const last = second && describeCellChange(second, before, after, true)
+  const opening = describeCellChange(first, earlier, after, isRestored ? 'restored' : 'changed')
+  const last = second && describeCellChange(second, earlier, after, isRestored ? 'restored' : 'set')
   const detail = last ? { key: 'and', params: { first: opening, last } } : opening
-  return compareItems(first, before, after) ?? ['cells', { detail }]
+  return compareItems(first, earlier, after) ?? ['cells', { detail }]
 }
 
 /** For an object that still exists. Returns undefined if nothing on the slide has changed, or if it is merely new. */

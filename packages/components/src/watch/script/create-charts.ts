@@ -1,11 +1,10 @@
 /** Turns all that happens in a watch into one chart for each step. A chart has only what its step draws. */
 import type { Text, WatchCard, WatchPanel, WatchPanelsChart } from '#scenes/frames'
-import type { Folded } from './fold-items.ts'
 import type { StoryCard, WatchStory } from './watch-story.ts'
 import { sum } from '#compiler/sum'
 import { GAP, measureBody, measureCard, TITLE_HEIGHT } from '../panels/sizes.ts'
 import { foldItems, PRIORITY } from './fold-items.ts'
-import { createPanel, describeFold, sizePanels } from './fold-rows.ts'
+import { createPanel, sizePanels } from './fold-rows.ts'
 import { estimateText } from './watch-story.ts'
 
 /** Less than the step from one priority to the next. */
@@ -20,12 +19,7 @@ function estimateCardLines({ subject, details, writer }: StoryCard): number {
   return countLines(subject, LENGTH.subject) + detailLines + Number(writer !== undefined)
 }
 
-function toCardFold(hidden: readonly { card: StoryCard; id: string }[]): WatchCard {
-  const count = sum(hidden.map(({ card }) => Math.max(card.revisions.length, 1)))
-  return { id: `fold-${hidden[0]!.id}`, kind: 'fold', revisions: [], subject: describeFold(count), details: [] }
-}
-
-/** A revision stays longer while a panel shows its event. */
+/** A revision stays longer while a panel shows its event. Their numbers show where some are left out. */
 function createCards(story: WatchStory, step: number, panels: readonly WatchPanel[], height: number): WatchCard[] {
   const { focus } = story.steps[step]!
   const inPanels = new Set(panels.flatMap(({ rows }) => rows.map(({ revision }) => revision)))
@@ -36,19 +30,17 @@ function createCards(story: WatchStory, step: number, panels: readonly WatchPane
     const bonus = card.revisions.some(revision => inPanels.has(revision)) ? IN_PANEL_BONUS : 0
     const rank = card.step === step ? Math.min(card.priority, PRIORITY.outcome + IN_PANEL_BONUS) : card.priority
     const priority = isHighlighted(card) ? PRIORITY.caption : rank - bonus
-    const size = measureCard(card.kind, estimateCardLines(card))
+    const size = measureCard(estimateCardLines(card))
     return card.step <= step ? [{ card, id: String(index), priority, size }] : []
   })
 
-  function toCard(entry: Folded<(typeof items)[number]>): WatchCard {
-    if (Array.isArray(entry)) return toCardFold(entry)
+  return foldItems(items, height - TITLE_HEIGHT - GAP).flatMap(entry => {
+    if (Array.isArray(entry)) return []
 
     const { step: start, priority, compactedAt = Infinity, ...content } = entry.card
     const state = { isNew: start === step, isHighlighted: isHighlighted(entry.card), isCompacted: compactedAt <= step }
     return { ...content, ...state, id: entry.id, isEssential: priority <= PRIORITY.essential }
-  }
-
-  return foldItems(items, { room: height - TITLE_HEIGHT - GAP, foldSize: measureCard('fold', 1) }).map(toCard)
+  })
 }
 
 export function createCharts(story: WatchStory): WatchPanelsChart[] {
@@ -58,7 +50,7 @@ export function createCharts(story: WatchStory): WatchPanelsChart[] {
   const sizes = sizePanels(story, height)
 
   return steps.map((storyStep, step) => {
-    const { focus, ...fields } = storyStep
+    const { focus, mentioned, ...fields } = storyStep
     const panels = story.panels.map((panel, index) => createPanel(story, panel, sizes[index]!, step))
     return { type: 'watch-panels', ...fields, banner, panels, cards: createCards(story, step, panels, height) }
   })

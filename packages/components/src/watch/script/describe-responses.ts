@@ -86,7 +86,7 @@ function getCacheBefore({ watch }: WatchTable, response: WatchResponse): ObjectC
 
 function rankChange({ watch }: WatchTable, cells: readonly WatchCell[]): number {
   const changed = cells.filter(({ isChanged }) => isChanged).map(({ text }) => text)
-  if (changed.includes('Terminating')) return PRIORITY.outcome
+  if (changed.includes('Terminating')) return PRIORITY.terminating
 
   const isTransient = watch.responses.length > MAX_SHORT_STORY && changed.includes('ContainerCreating')
   return changed.length > 0 && !isTransient ? PRIORITY.change : PRIORITY.routine
@@ -127,7 +127,10 @@ function describeGone(table: WatchTable, objects: readonly Unstructured[]): Text
     : undefined
 }
 
-/** Objects with the same cells share a row. A later list also says what has changed since the watcher last heard. */
+/**
+ * Objects with the same cells share a row, and those that play no part are counted: `a, b +1`. A later list also says
+ * what has changed since the watcher last heard.
+ */
 export function describeList(table: WatchTable, response: WatchResponse, step: number): StoryRow[] {
   const { watch, columns } = table
   const before = getCacheBefore(table, response)
@@ -147,45 +150,40 @@ export function describeList(table: WatchTable, response: WatchResponse, step: n
   const items = response.objects
     .map(object => ({ object, name: nameObject(table, object), cells: listShownCells(object) }))
     .sort((a, b) => (a.name ?? '').localeCompare(b.name ?? '', 'en', { numeric: true }))
-  const isBystander = ({ object, name }: (typeof items)[number]) =>
-    watch.kind !== 'Pod' && (name === undefined || RE_SYSTEM_NAME.test(object.metadata.name)) && !changesLater(object)
-  const hasOthers = !items.every(isBystander)
+  const isBystander = ({ object, name, cells }: (typeof items)[number]) =>
+    watch.kind !== 'Pod' &&
+    (name === undefined || RE_SYSTEM_NAME.test(object.metadata.name)) &&
+    !changesLater(object) &&
+    !cells.some(({ isChanged }) => isChanged)
+  const hasSubject = items.some(item => item.name && !isBystander(item))
+  const listed = items
+    .filter(item => !hasSubject || !isBystander(item))
+    .map(item => (isBystander(item) ? { ...item, cells: item.cells.map((): WatchCell => ({ text: '' })) } : item))
 
   // An object that changes later has a row of its own to compare with, unless its name is only a letter.
-  const getGroupKey = (item: (typeof items)[number]) =>
-    JSON.stringify([
-      item.name === undefined,
-      item.cells,
-      item.name?.length !== 1 && changesLater(item.object),
-      hasOthers && isBystander(item),
-    ])
+  const getGroupKey = ({ object, name, cells }: (typeof items)[number]) =>
+    JSON.stringify([name === undefined, cells, columns.length > 0 && name?.length !== 1 && changesLater(object)])
   const maxLength = columns.length > 0 ? LENGTH.names : LENGTH.namesAlone
-  const groups = groupBy(items, getGroupKey)
-    .flatMap(group =>
-      fillLines(group, line => !line[0]!.name || line.map(({ name }) => name).join(', ').length <= maxLength),
-    )
-    .sort((a, b) => Number(isBystander(b[0]!)) - Number(isBystander(a[0]!)))
+  const groups = groupBy(listed, getGroupKey).flatMap(group =>
+    fillLines(group, line => !line[0]!.name || line.map(({ name }) => name).join(', ').length <= maxLength),
+  )
 
   const row = { kind: 'list', step, label: createPanelPhrase('listed') } as const
+  const lastNamed = groups.findLast(group => group[0]!.name)
   const rows = groups.map((group): StoryRow => {
     const { name, cells } = group[0]!
-    const count = group.length
+    const others = group === lastNamed ? items.length - listed.length : 0
     const text = name
-      ? group.map(item => item.name).join(', ')
-      : createPanelPhrase('unnamed', { count, kind: watch.kind === 'Pod' ? 'pod' : 'object' })
-    const idlePriority = hasOthers && isBystander(group[0]!) ? PRIORITY.routine : PRIORITY.context
-    const priority = group.some(({ object }) => changesLater(object)) ? PRIORITY.outcome : idlePriority
+      ? group.map(item => item.name).join(', ') + (others > 0 ? ` +${others}` : '')
+      : createPanelPhrase('unnamed', { count: group.length, kind: watch.kind === 'Pod' ? 'pod' : 'object' })
+    const priority = group.some(({ object }) => changesLater(object)) ? PRIORITY.state : PRIORITY.context
     const counts = createCountCells(table, response.revision).map(cell => ({ text: cell.text }))
-    return { ...row, priority, text, cells: [...cells, ...counts], count }
+    return { ...row, priority, text, cells: [...cells, ...counts], count: group.length + others }
   })
   if (response === watch.responses[0]) return rows
 
   const { dropped } = compareCaches(before, replayResponses(watch.kind, [response]))
-  const main = rows.findLast(({ priority }) => priority < PRIORITY.routine) ?? {
-    ...row,
-    text: createPanelPhrase('empty-list'),
-    cells: [],
-  }
+  const main = rows.at(-1) ?? { ...row, text: createPanelPhrase('empty-list'), cells: [] }
   const noted = { ...main, priority: PRIORITY.essential, note: describeGone(table, dropped) }
 
   return [...rows.filter(item => item !== main), noted].map(item => ({ ...item, isResponse: true }))

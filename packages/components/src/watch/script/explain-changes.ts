@@ -1,4 +1,4 @@
-/** Lists what the last command has changed in the objects of one kind, as sentences. */
+/** Lists what the commands have changed in the objects of one kind, as sentences. */
 import type { Phrase } from '#scenes/frames'
 import type { Comparison } from './compare-object.ts'
 import type { Finding } from './explain-lifecycle.ts'
@@ -10,17 +10,17 @@ import { compareObject } from './compare-object.ts'
 import { explainLifecycle, findStart, isRecreated } from './explain-lifecycle.ts'
 import { createOutcome, explainEndpoints, explainObstacle } from './explain-state.ts'
 import { groupBy } from './group-by.ts'
-import { listDeliveries } from './list-deliveries.ts'
+import { isConverted } from './rank-revisions.ts'
 import { fitsCaption, nameObjects } from './sentences.ts'
-import { explainWatchers } from './watch-captions.ts'
+import { explainDelivery, explainStep } from './watch-captions.ts'
 
 type Compare = (printer: ObjectPrinter, history: ObjectHistory) => Comparison | undefined
 
-/** The last row that changes one of its cells. */
+/** The last row that changes its status, or else another cell. */
 function findLastChange({ received, columns }: ObjectHistory): Revision {
-  const isChange = ({ object, previous }: Revision) =>
-    !previous || columns.some(({ hasChanged }) => hasChanged(previous, object))
-  return received.findLast(isChange) ?? received.at(-1)!
+  const findChange = (candidates: typeof columns) =>
+    received.findLast(({ object, previous }) => previous && candidates.some(item => item.hasChanged(previous, object)))
+  return findChange(columns.filter(({ header }) => header === 'STATUS')) ?? findChange(columns) ?? received.at(-1)!
 }
 
 /** One sentence for all objects of which `compare` says the same. */
@@ -53,17 +53,22 @@ function explainBeyondCells(
   const { before, after, revisions, received } = history
   const start = findStart([history])
   const last = revisions.at(-1)!
+  const isConversion = (revision: Revision) => isConverted(revision, context.write)
 
   const reports = all.flatMap(other => other.revisions.slice(-1)).filter(isStatusUpdate)
   const obstacles = isStatusUpdate(last) ? explainObstacle(printer, [...reports, last]) : []
   const obstacle = obstacles.find(phrase => fitsCaption([phrase])) ?? obstacles.at(-1)
   if (obstacle) return { phrase: obstacle, revision: findLastChange(history), start: last.number }
 
-  const conversion = received.findLast(revision =>
-    listDeliveries(context, [revision]).some(({ events }) => events.some(({ isConverted }) => isConverted)),
-  )
-  if (conversion && (before || conversion === received.at(-1)))
-    return { phrase: explainWatchers(context, [conversion], false)[0]!, revision: conversion, start: conversion.number }
+  // For new objects, it is the news only if nothing has followed for any of them.
+  const conversion = received.findLast(isConversion)
+  const isNews = before !== undefined || all.every(other => isConversion(other.received.at(-1)!))
+  if (conversion && isNews) {
+    const source = { ...context, write: printer.recording.find(write => write.revisions.includes(conversion))! }
+    // The command says what kubectl has written.
+    const explain = conversion.request.client === 'kubectl' ? explainDelivery : explainStep
+    return { phrase: explain(source, [conversion]), revision: conversion, start: conversion.number, isConversion: true }
+  }
 
   const phrase = explainEndpoints(printer, before, after)
   return phrase && { phrase, revision: findLastChange(history), start }
@@ -80,8 +85,8 @@ export function explainChanges(context: StepContext, histories: readonly ObjectH
 
   // A selector's event doesn't say that its object is new.
   const isTold = (history: ObjectHistory) => {
-    const key = special.get(history)?.phrase.key
-    if (key) return history.before !== undefined || !key.startsWith('reasons.')
+    const finding = special.get(history)
+    if (finding) return history.before !== undefined || !finding.isConversion
     return compared.some(({ group }) => group.includes(history))
   }
   const others = changed.filter(history => !isTold(history))
@@ -96,5 +101,7 @@ export function explainChanges(context: StepContext, histories: readonly ObjectH
     ...explainLifecycle(context, others),
   ]
   const fitting = findings.filter(({ phrase }) => fitsCaption([phrase]))
-  return groupBy(fitting, ({ phrase }) => JSON.stringify(phrase)).map(group => group.at(-1)!)
+  return groupBy(fitting, ({ phrase, isConversion }) => JSON.stringify(isConversion ?? phrase)).map(group =>
+    group.at(-1)!,
+  )
 }

@@ -1,4 +1,4 @@
-/** Says which objects the last command has created, deleted or replaced, and through whom. */
+/** Says which objects the commands have created, deleted or replaced, and through whom. */
 import type { Unstructured } from '#cluster/apiserver'
 import type { Phrase } from '#scenes/frames'
 import type { ObjectHistory } from './list-histories.ts'
@@ -19,6 +19,8 @@ export interface Finding {
   revision: Revision
   /** The number of the revision with which it begins. */
   start: number
+  /** It tells what a selector does with that revision. */
+  isConversion?: boolean
 }
 
 const RE_ROLLOUT_VERB = /(?<=\brollout )(?:restart|undo)\b/
@@ -41,7 +43,7 @@ function createFinding(phrase: Phrase, histories: readonly ObjectHistory[]): Fin
   return { phrase, revision: rows.at(-1)!, start: findStart(histories) }
 }
 
-/** The request to delete it. Missing if an earlier command has made that. */
+/** The request to delete it. Missing if that was before its history. */
 function findDeletion({ before, revisions }: ObjectHistory): Revision | undefined {
   if (before?.metadata.deletionTimestamp) return undefined
   return revisions.find(revision => startsTerminating(revision) || revision.type === 'DELETED')
@@ -59,7 +61,7 @@ function getWorkload(pod: Unstructured): string | undefined {
 
 /** Gives the count in the ReplicaSet controller's panel as the reason, if it accounts for all of these pods. */
 function explainCount(
-  { input, printer }: StepContext,
+  { input, write, printer }: StepContext,
   histories: readonly ObjectHistory[],
   first: Revision,
   action: Phrase,
@@ -73,7 +75,9 @@ function explainCount(
   const row = printer.recording
     .flatMap(({ revisions }) => revisions.filter(({ number }) => number < first.number))
     .findLast(revision => revision.object.kind === 'Pod' || isResize(revision) || revision.request.client === 'kubectl')
-  return { ...finding, revision: row ?? finding.revision }
+  // A controller that was stopped has its count from a list.
+  const isMissed = row?.object.kind === 'Pod' && !write.watchers.some(({ events }) => events.has(row.number))
+  return { ...finding, revision: row && !isMissed ? row : first }
 }
 
 function explainWriter(histories: readonly ObjectHistory[], first: Revision, action: Phrase): Finding {
@@ -87,7 +91,7 @@ function explainCreation(context: StepContext, created: readonly ObjectHistory[]
   const first = created[0]!.revisions[0]!
   const status = quoteStatus(printer, objects[0]!)
   const node = (objects.length === 1 && objects[0]!.kind === 'Pod' && objects[0]!.spec?.nodeName) || 'none'
-  const params = { pods: nameObjects(printer, objects, { position: 'inner' }), type: 'ADDED', count: objects.length }
+  const params = { pods: nameObjects(printer, objects), type: 'ADDED', count: objects.length }
 
   const brief = createOutcome('started', { ...params, status: 'none' })
   if (!status) return { ...explainWriter(created, first, brief), revision: created.at(-1)!.received[0]! }
@@ -116,7 +120,7 @@ function explainDeletion(context: StepContext, deleted: readonly ObjectHistory[]
     .flatMap(({ revisions }) => revisions)
     .every(({ key }) => key === first.key)
   const key = isByKubelet && isSole && first.request.client === 'kubectl' ? 'terminated' : 'deleted'
-  const action = createOutcome(key, { pods: nameObjects(printer, objects, { position: 'inner' }), count })
+  const action = createOutcome(key, { pods: nameObjects(printer, objects), count })
   return explainCount(context, deleted, first, action) ?? explainWriter(deleted, first, action)
 }
 
@@ -133,7 +137,7 @@ function explainReplacement(
 
   const first = created[0]!.revisions[0]!
   const isPod = first.object.kind === 'Pod'
-  const pods = nameObjects(printer, listObjects(created), { isBare: isPod, position: 'inner' })
+  const pods = nameObjects(printer, listObjects(created), { isBare: isPod })
   if (created.every(history => isRecreated(history, deleted)))
     return createFinding(
       createOutcome('same-name', { writer: nameWriter(first), pods, count, isPod: String(isPod) }),
@@ -145,9 +149,13 @@ function explainReplacement(
 
   const replaced = nameObjects(printer, listObjects(deleted), { isBare: true })
   const isRollout = deleted.every(({ after }) => getTemplateHash(after) !== getTemplateHash(first.object))
-  const [verb = 'other'] = RE_ROLLOUT_VERB.exec(listLastWrites(printer.recording)[0]!.command) ?? []
+  const { command } = printer.recording.find(({ revisions }) => revisions.includes(first))!
+  const [verb = 'other'] = RE_ROLLOUT_VERB.exec(command) ?? []
   const isListed = String(typeof pods !== 'string' || !RE_COUNT.test(pods))
   if (isRollout) return createFinding(createOutcome('rollout', { verb, pods, replaced, isListed }), created)
+
+  // Nothing replaces a pod that a smaller size has removed.
+  if (deleted.some(history => findDeletion(history)?.request.by === 'replicaset-controller')) return undefined
 
   const action = createOutcome('replaced', { pods, replaced })
   return explainCount(context, created, first, action) ?? explainWriter(created, first, action)

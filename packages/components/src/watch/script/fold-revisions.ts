@@ -10,8 +10,6 @@ export interface Fold {
   revisions: readonly Revision[]
   /** Those that the step is about. They have the same action. */
   main: readonly Revision[]
-  /** How many times they repeat the previous step. */
-  repeats?: number
 }
 
 const MAX_STEPS_PER_COMMAND = 6
@@ -79,9 +77,9 @@ function getFirstRound(ranked: readonly RankedRevision[]): RankedRevision[] {
   return ranked.slice(0, length)
 }
 
-function createFold(items: readonly RankedRevision[], action: string, isRepeat: boolean): Fold {
+function createFold(items: readonly RankedRevision[], action: string): Fold {
   const main = items.filter(item => item.action === action).map(({ revision }) => revision)
-  return { revisions: items.map(({ revision }) => revision), main, repeats: isRepeat ? main.length : undefined }
+  return { revisions: items.map(({ revision }) => revision), main }
 }
 
 function sliceAt(ranked: readonly RankedRevision[], breaks: readonly number[]): RankedRevision[][] {
@@ -89,7 +87,7 @@ function sliceAt(ranked: readonly RankedRevision[], breaks: readonly number[]): 
 }
 
 function foldAround(picks: readonly RankedRevision[], ranked: readonly RankedRevision[]): Fold[] {
-  return sliceAt(ranked, breakBefore(picks, ranked)).map((items, step) => createFold(items, picks[step]!.action, false))
+  return sliceAt(ranked, breakBefore(picks, ranked)).map((items, step) => createFold(items, picks[step]!.action))
 }
 
 /** In a rollout, each change of size gets a step, unless that leaves out what happens to the watched pods. */
@@ -122,7 +120,7 @@ function chooseFolds(ranked: readonly RankedRevision[], stepCount: number): Fold
   const isRepeat = ({ action }: RankedRevision) => action === picks.at(-1)!.action
   const hasAllPicks = picks.length > 0 && picks.length === stepCount - 1
   const last = hasAllPicks && (rest.find(({ revision }) => isScaleDown(revision)) ?? rest.find(isRepeat))
-  if (last) return [...foldAround(picks, start), createFold(rest, last.action, isRepeat(last))]
+  if (last) return [...foldAround(picks, start), createFold(rest, last.action)]
 
   return foldAround(pickRevisions(ranked, stepCount), ranked)
 }
@@ -136,7 +134,7 @@ function describeFolds(steps: readonly RankedRevision[][]): Fold[] {
     const isRepeat = repeats.length > 1 && repeats.some(({ action }) => action === previousAction)
     if (!isRepeat) previousAction = items.toReversed().sort(compareRanks)[0]!.action
 
-    return createFold(items, previousAction!, isRepeat)
+    return createFold(items, previousAction!)
   })
 }
 

@@ -1,21 +1,23 @@
 /** Shares a slide's lines among the panels, and chooses each panel's rows for a step. */
 import type { Phrase, WatchPanel, WatchRow } from '#scenes/frames'
-import type { Folded } from './fold-items.ts'
 import type { StoryPanel, StoryRow, WatchStory } from './watch-story.ts'
 import { sum } from '#compiler/sum'
 import { GAP, measureTitle, MIN_ROW_HEIGHT, PANEL_PADDING } from '../panels/sizes.ts'
-import { foldItems, groupHidden, measureFolded, PRIORITY } from './fold-items.ts'
+import { foldItems, PRIORITY } from './fold-items.ts'
 import { BEFORE, createNotice, createPanelPhrase, estimateText } from './watch-story.ts'
 
-type PanelSize = Pick<WatchPanel, 'headers' | 'titleLines' | 'rowLines'>
+interface PanelSize extends Pick<WatchPanel, 'headers' | 'titleLines' | 'rowLines'> {
+  /** Each gap has a row that counts it. Otherwise, the panel's heading counts them all. */
+  hasFoldRows?: boolean
+}
+
 type StepRow = StoryRow & { id: string }
 
 /** Of all panels together, by their number. More rows are a wall of text. */
-const MAX_ROW_LINES = [8, 9, 10, 9]
-/** With fewer lines, a note stays beside its row, the title counts the folded rows, and changes come before folds. */
-const MIN_LINES = { note: 4, fold: 3, separateFolds: 7 }
+const MAX_ROW_LINES = [8, 8, 8, 7]
 const MAX_TITLE_LINES = 3
-const MAX_PANELS_WITH_HEADERS = 2
+/** More have no headers, and their notes are beside their rows. */
+const MAX_ROOMY_PANELS = 2
 const MAX_RUN_ITEMS = { silence: 2, missed: 4 }
 /** In characters. */
 const LENGTH = { title: 46, watches: 58, run: 26 }
@@ -51,18 +53,45 @@ function listStepRows({ rows, isOffline }: StoryPanel, step: number): StepRow[] 
   const others = worded.filter(({ run }) => run?.key !== 'silence')
   if (isOffline[step] || others.some(row => row.step !== BEFORE || row.kind === 'event')) return worded
 
-  return [
-    ...others,
-    { ...createNotice(BEFORE, '', createPanelPhrase('no-events')), priority: PRIORITY.outcome, id: 'none' },
-  ]
+  const none = { ...createNotice(BEFORE, '', createPanelPhrase('no-events')), priority: PRIORITY.state, id: 'none' }
+  const promote = (row: StepRow) => ({ ...row, priority: Math.min(row.priority, PRIORITY.state) })
+  return [...others.slice(0, 1).map(promote), ...others.slice(1), none]
 }
 
-/** The lines that the rows up to a priority need, with the folds for the others. */
-function countRowLines(rows: readonly StoryRow[], maxPriority: number, maxFolds?: number): number {
-  const items = rows.map(({ note, priority }) => ({ priority, size: note ? 2 : 1 }))
-  const shown = new Set(items.filter(({ priority }) => priority <= maxPriority))
+/** A step's rows, with the priority that they have in it and the lines that they need. */
+function rankRows({ steps, panels }: WatchStory, panel: StoryPanel, step: number) {
+  const rows = listStepRows(panel, step)
+  const changes = rows.filter(({ kind, priority }) => kind === 'event' && priority <= PRIORITY.change)
+  const outcomes = new Set(new Map(changes.map(row => [`${steps[row.step]?.writeIndex} ${row.text}`, row])).values())
 
-  return measureFolded(groupHidden(items, shown), { foldSize: 1, maxFolds })
+  function getPriority(row: StepRow, isHighlighted: boolean): number {
+    // Of a new list, one row stays as long as the answer that it follows.
+    if (isHighlighted)
+      return row.kind === 'list' && row.priority > PRIORITY.essential ? PRIORITY.state : PRIORITY.caption
+    if (steps[step]!.mentioned?.includes(row.revision!)) return PRIORITY.mentioned
+    if (row === changes.at(-1)) return Math.min(row.priority, PRIORITY.state)
+    return outcomes.has(row) ? Math.min(row.priority, PRIORITY.outcome) : row.priority
+  }
+
+  return rows.map(row => {
+    const isAnswer = row.isResponse === true && row.step === step
+    const isHighlighted = steps[step]!.focus.includes(row.revision!) || isAnswer
+    const size = row.note && panels.length <= MAX_ROOMY_PANELS ? 2 : 1
+    return { row, isHighlighted, priority: getPriority(row, isHighlighted), size }
+  })
+}
+
+/** The most lines that a panel's rows up to a priority need in any step. */
+function countRowLines(story: WatchStory, panel: StoryPanel, maxPriority: number): number {
+  const shown = story.steps.map((_, step) => rankRows(story, panel, step).filter(row => row.priority <= maxPriority))
+  return Math.max(...shown.map(rows => sum(rows.map(({ size }) => size))))
+}
+
+/** Whether a single fold stands for all that the last step leaves out, and costs no row that matters. */
+function hasOneGap(story: WatchStory, panel: StoryPanel, rowLines: number): boolean {
+  const rows = rankRows(story, panel, story.steps.length - 1)
+  const gaps = foldItems(rows, rowLines, 1).filter(entry => Array.isArray(entry))
+  return gaps.length === 1 && gaps[0]!.every(({ priority }) => priority > PRIORITY.outcome)
 }
 
 function countTitleLines({ name, watches }: StoryPanel): number {
@@ -71,120 +100,67 @@ function countTitleLines({ name, watches }: StoryPanel): number {
 }
 
 /** Gives each panel a line in turn: first for the rows that matter, then for the others. */
-export function sizePanels({ panels, steps }: WatchStory, height: number): PanelSize[] {
+export function sizePanels(story: WatchStory, height: number): PanelSize[] {
+  const { panels } = story
   const count = panels.length
-  const maxLines = MAX_ROW_LINES[count - 1]!
   const frames = count * (measureTitle(1) + 2 * PANEL_PADDING + GAP) - GAP
   let spare = Math.floor((height - frames) / MIN_ROW_HEIGHT) - count
-  const sizes = panels.map((): PanelSize => ({ headers: [], titleLines: 1, rowLines: 1 }))
 
-  function addRowLines(maxPriority: number, maxFolds?: number): void {
-    const needs = panels.map(panel => {
-      const rowsByStep = steps.map((_, step) => listStepRows(panel, step))
-      return Math.max(...rowsByStep.map(rows => countRowLines(rows, maxPriority, maxFolds)))
-    })
+  const sizes = panels.map((panel): PanelSize => {
+    const titleLines = Math.min(countTitleLines(panel), spare + 1)
+    spare -= titleLines - 1
+    return { headers: [], titleLines, rowLines: 1 }
+  })
 
-    const neediestFirst = [...sizes.entries()].sort(([a], [b]) => needs[b]! - needs[a]!)
-
-    for (let lines = 1; lines < maxLines; lines++) {
-      for (const [index, size] of neediestFirst) {
-        const hasRoom = spare > 0 && sum(sizes.map(({ rowLines }) => rowLines)) < maxLines
-        if (size.rowLines !== lines || lines >= needs[index]! || !hasRoom) continue
-
-        size.rowLines++
-        spare--
-      }
-    }
-  }
-
-  function addHeaders(): void {
-    const tables = panels.filter(({ headers }) => headers.length > 0)
-    if (spare < tables.length) return
-
-    spare -= tables.length
+  const tables = panels.filter(({ headers }) => headers.length > 0).length
+  if (count <= MAX_ROOMY_PANELS && spare >= tables) {
+    spare -= tables
     for (const [index, size] of sizes.entries()) size.headers = panels[index]!.headers
   }
 
-  for (const [index, size] of sizes.entries()) {
-    size.titleLines = Math.min(countTitleLines(panels[index]!), spare + 1)
-    spare -= size.titleLines - 1
+  spare = Math.min(spare, MAX_ROW_LINES[count - 1]! - count)
+  for (const maxPriority of Object.values(PRIORITY).slice(PRIORITY.essential, PRIORITY.routine)) {
+    const needs = panels.map(panel => countRowLines(story, panel, maxPriority))
+
+    for (; spare > 0; spare--) {
+      const short = sizes.filter(({ rowLines }, index) => rowLines < needs[index]!)
+      const [smallest] = short.sort((a, b) => a.rowLines - b.rowLines)
+      if (!smallest) break
+      smallest.rowLines++
+    }
   }
 
-  if (count <= MAX_PANELS_WITH_HEADERS) addHeaders()
-  addRowLines(PRIORITY.essential, 0)
-  addRowLines(PRIORITY.change, 1)
-  if (count > MAX_PANELS_WITH_HEADERS) addHeaders()
-  addRowLines(PRIORITY.context)
-
-  return sizes
+  const rowLines = sizes[0]!.rowLines + Math.min(spare, 1)
+  return count === 1 && hasOneGap(story, panels[0]!, rowLines) ? [{ ...sizes[0]!, rowLines, hasFoldRows: true }] : sizes
 }
 
-export const describeFold = (count: number): Phrase => createPanelPhrase('folded', { count })
-const countRows = (rows: readonly StoryRow[]) => sum(rows.map(({ count = 1 }) => count))
-
-/** An object's last change by a command is its outcome. */
-function listOutcomes(rows: readonly StepRow[], { steps }: WatchStory): Set<StepRow> {
-  const changes = rows.filter(({ kind, priority }) => kind === 'event' && priority <= PRIORITY.change)
-  return new Set(new Map(changes.map(row => [`${steps[row.step]?.writeIndex} ${row.text}`, row])).values())
+function describeFold(hidden: readonly { row: StoryRow }[]): Phrase {
+  return createPanelPhrase('folded', { count: sum(hidden.map(({ row }) => row.count ?? 1)) })
 }
 
-function foldRows(story: WatchStory, rows: readonly StepRow[], { rowLines }: PanelSize, step: number) {
-  const { focus } = story.steps[step]!
-  const isHighlighted = (row: StoryRow) => focus.includes(row.revision!) || (row.isResponse && row.step === step)
-  const outcomes = listOutcomes(rows, story)
-  const latest = rows.findLast(row => outcomes.has(row))
-  const getPriority = (row: StepRow) => {
-    if (row === latest && !isHighlighted(row)) return PRIORITY.essential
-    // Of a new list, one row stays as long as the answer that it follows.
-    if (isHighlighted(row))
-      return row.kind === 'list' && row.priority > PRIORITY.essential ? PRIORITY.outcome : PRIORITY.caption
-    return outcomes.has(row) ? Math.min(row.priority, PRIORITY.outcome) : row.priority
-  }
-
-  const isRoomy = rowLines >= Math.min(MIN_LINES.note, countRowLines(rows, PRIORITY.context, 0))
-  const items = rows.map(row => ({ row, priority: getPriority(row), size: row.note && isRoomy ? 2 : 1 }))
-
-  const fold = (maxFolds: number) => ({ maxFolds, folded: foldItems(items, { room: rowLines, foldSize: 1, maxFolds }) })
-  if (rowLines < MIN_LINES.fold) return { isHighlighted, ...fold(0) }
-
-  // Each gap has its own fold, unless that costs a row that matters.
-  const separate = fold(Infinity)
-  const joined = fold(1)
-  const maxPriority = rowLines < MIN_LINES.separateFolds ? PRIORITY.change : PRIORITY.outcome
-  const isLost = (entry: Folded<(typeof items)[number]>) =>
-    !Array.isArray(entry) && entry.priority <= maxPriority && !separate.folded.includes(entry)
-
-  return { isHighlighted, ...(joined.folded.some(isLost) ? joined : separate) }
-}
-
-/** With one fold, the largest gap counts them all. */
-export function createPanel(story: WatchStory, panel: StoryPanel, size: PanelSize, step: number): WatchPanel {
+export function createPanel(story: WatchStory, panel: StoryPanel, panelSize: PanelSize, step: number): WatchPanel {
   const { name, program, watches } = panel
-  const { isHighlighted, maxFolds, folded } = foldRows(story, listStepRows(panel, step), size, step)
-  const gaps = folded.filter(entry => Array.isArray(entry))
-  const counted = gaps.toSorted((a, b) => b.length - a.length).slice(0, maxFolds)
-  const describeGaps = (hidden: typeof gaps) => describeFold(countRows(hidden.flat().map(({ row }) => row)))
-  const rows: WatchRow[] = []
+  const { hasFoldRows, ...size } = panelSize
+  const ranked = rankRows(story, panel, step).map(item => ({ ...item, size: Math.min(item.size, size.rowLines) }))
+  const folded = foldItems(ranked, size.rowLines, hasFoldRows ? 1 : 0)
 
-  for (const [index, entry] of folded.entries()) {
+  const rows = folded.flatMap((entry, index): WatchRow[] => {
     if (Array.isArray(entry)) {
-      const label = describeGaps(maxFolds === 1 ? gaps : [entry])
-      if (counted.includes(entry))
-        rows.push({ id: `fold-${entry[0]!.row.id}`, kind: 'fold', label, text: '', cells: [] })
-      continue
+      const id = `fold-${entry[0]!.row.id}`
+      return hasFoldRows ? [{ id, kind: 'fold', label: describeFold(entry), text: '', cells: [] }] : []
     }
 
-    const previous = folded[index - 1]
     const { id, kind, label, text, cells, revision, note, priority } = entry.row
-    const state = { isNew: entry.row.step === step, isHighlighted: isHighlighted(entry.row) }
+    const gap = folded[index + 1]
+    const state = { isNew: entry.row.step === step, isHighlighted: entry.isHighlighted, isNoteBelow: entry.size > 1 }
     const isEssential = priority <= PRIORITY.essential && entry.row.step !== BEFORE
-    const placement = {
-      isNoteBelow: entry.size > 1,
-      followsGap: rows.length > 0 && Array.isArray(previous) && !counted.includes(previous),
-    }
-    rows.push({ id, kind, label, text, cells, revision, note, isEssential, ...placement, ...state })
-  }
+    const skipsChange = Array.isArray(gap) && gap.some(item => item.priority < PRIORITY.routine)
+    return [
+      { id, kind, label, text, cells, revision, note, isEssential, precedesGap: skipsChange && !hasFoldRows, ...state },
+    ]
+  })
 
-  const fold = maxFolds === 0 && gaps.length > 0 ? describeGaps(gaps) : undefined
+  const hidden = folded.filter(entry => Array.isArray(entry)).flat()
+  const fold = hidden.length > 0 && !hasFoldRows ? describeFold(hidden) : undefined
   return { name, program, watches, ...size, rows, fold, isOffline: panel.isOffline[step] }
 }

@@ -96,15 +96,15 @@ function createCommandCard({ context, topic }: WatchStep, step: number): StoryCa
 export function listCards(steps: readonly WatchStep[]): StoryCard[] {
   const { context: first } = steps[0]!
   const { context: last, main } = steps.at(-1)!
-  const causes = addTriggers(main, last.write.revisions)
+  const isLifecycle = ({ number }: Revision) =>
+    last.write.watchers.some(({ events }) => ['ADDED', 'DELETED'].includes(events.get(number) ?? ''))
+  const { revisions: all } = last.write
+  const causes = addTriggers([...main, ...all.filter(item => item.type === 'DELETED' && isLifecycle(item))], all)
 
   function getPriority({ context }: WatchStep, revisions: readonly Revision[]): number {
-    const { write } = context
-    const own = write.revisions.find(({ request }) => request.client === 'kubectl')
+    const own = context.write.revisions.find(({ request }) => request.client === 'kubectl')
     if (own && revisions.includes(own)) return PRIORITY.essential
 
-    const isLifecycle = ({ number }: Revision) =>
-      write.watchers.some(({ events }) => ['ADDED', 'DELETED'].includes(events.get(number) ?? ''))
     return revisions.some(item => causes.has(item) || isLifecycle(item)) ? PRIORITY.outcome : PRIORITY.change
   }
 

@@ -19,6 +19,8 @@ export interface ObjectColumn {
 const MAX_COLUMNS = 3
 /** Where there is nothing that changes. */
 const MAX_CONSTANT_COLUMNS = 2
+/** A column that has only these says nothing. */
+const PLAIN_VALUES = ['', NONE, HIDDEN, 'ClusterIP', 'Opaque']
 /** These are shown even if they don't change. */
 const RE_LEADING_COLUMN = /^(?:\w+ (?:STATUS|ENDPOINTS)|(?:Deployment|\w+Set) (?:READY|DESIRED)|Event REASON)$/
 /** These mostly change along with others, so they are shown only for an event that changes nothing else. */
@@ -117,6 +119,8 @@ export function listColumns(printer: ObjectPrinter, watcher: number): ObjectColu
   const chosen = [...new Set([...leading, ...fields.slice(0, 1), ...major, ...minor, ...fields])]
   if (chosen.length > 0) return chosen.slice(0, MAX_COLUMNS)
 
-  const hasValue = ({ getCell }: ObjectColumn) => objects.some(object => !['', NONE, HIDDEN].includes(getCell(object)))
-  return all.filter(hasValue).slice(0, MAX_CONSTANT_COLUMNS)
+  const hasValue = ({ getCell }: ObjectColumn) => objects.some(object => !PLAIN_VALUES.includes(getCell(object)))
+  return all
+    .filter(column => hasValue(column) && !RE_MINOR_COLUMN.test(`${kind} ${column.header}`))
+    .slice(0, MAX_CONSTANT_COLUMNS)
 }

@@ -13,10 +13,7 @@ export interface CommandContext {
 
 interface DeliveredEvent {
   type: string
-  revision: number
-  /** The index of the client's watch that receives it. */
-  watch: number
-  /** That watch's selector has changed its type. */
+  /** A selector has changed its type. */
   isConverted: boolean
 }
 
@@ -34,12 +31,12 @@ export function listClients({ input, write }: CommandContext): { name: string; w
   return groupBy(all, ({ name }) => name).map(watches => ({ name: watches[0]!.name, watches }))
 }
 
-/** Includes the events that arrive only after a resume. */
-export function listEvents(watches: readonly RecordedWatcher[], revisions: readonly Revision[]): DeliveredEvent[] {
+/** Without those that arrive only after a resume. */
+function listEvents(watches: readonly RecordedWatcher[], revisions: readonly Revision[]): DeliveredEvent[] {
   return revisions.flatMap(revision =>
-    watches.flatMap(({ events }, watch) => {
+    watches.flatMap(({ events, offlineSince = Infinity }) => {
       const type = events.get(revision.number)
-      return type ? [{ type, revision: revision.number, watch, isConverted: type !== revision.type }] : []
+      return type && revision.number <= offlineSince ? [{ type, isConverted: type !== revision.type }] : []
     }),
   )
 }
@@ -59,9 +56,7 @@ function getMissReason(watches: readonly ClientWatch[], revisions: readonly Revi
 /** In the order of the clients. */
 export function listDeliveries(context: CommandContext, revisions: readonly Revision[]): Delivery[] {
   return listClients(context).map(({ watches }) => {
-    const isLive = ({ watch, revision }: DeliveredEvent) => revision <= (watches[watch]!.offlineSince ?? Infinity)
-    const events = listEvents(watches, revisions).filter(isLive)
-
+    const events = listEvents(watches, revisions)
     return { events, missReason: events.length > 0 ? undefined : getMissReason(watches, revisions) }
   })
 }

@@ -1,4 +1,4 @@
-/** Follows each object that a watcher knows through the last command. */
+/** Follows each object that a watcher knows from its first state to its last. */
 import type { Unstructured } from '#cluster/apiserver'
 import type { ObjectColumn } from './list-columns.ts'
 import type { Revision } from './list-revisions.ts'
@@ -8,21 +8,28 @@ import { groupBy } from './group-by.ts'
 import { listKindColumns } from './list-columns.ts'
 
 export interface ObjectHistory {
-  /** Before the first command. Missing if it didn't exist, or no watcher has listed it. */
+  /** Before the first command. Missing if it didn't exist. */
   initial?: Unstructured
-  /** Before the last command. Missing if that has created it. */
+  /** What `after` is compared with: `initial`, or its state before the last command if that works on earlier results. */
   before?: Unstructured
+  /** Before the last command, if that changes it. */
+  previous?: Unstructured
   /** Its last version, even if it is gone. */
   after: Unstructured
   isGone: boolean
+  /** Those since `before`. */
   revisions: readonly Revision[]
   /** The revisions that are a row in some panel. */
   received: readonly Revision[]
   /** Those of the panels that watch its kind. */
   columns: readonly ObjectColumn[]
+  /** The histories of one group are told together. */
+  group: string
 }
 
 const getUid = (object: Unstructured): string => object.metadata.uid
+const getStart = (revisions: readonly Revision[], after: Unstructured) =>
+  revisions[0]?.type === 'ADDED' ? undefined : (revisions[0]?.previous ?? after)
 
 /** What happens during a `sleep` follows from the command before it. */
 export function listLastWrites(recording: readonly RecordedWrite[]): readonly RecordedWrite[] {
@@ -30,35 +37,41 @@ export function listLastWrites(recording: readonly RecordedWrite[]): readonly Re
   return recording.slice(Math.max(start, 0))
 }
 
-/** Leaves out the objects that were gone before the last command. */
+/**
+ * If the last command works on what an earlier one has created, its own effects are told apart. Otherwise, a pod that
+ * it replaces would be in neither state.
+ */
 export function listHistories(printer: ObjectPrinter): ObjectHistory[] {
   const { recording } = printer
   const { watchers } = recording.at(-1)!
   const allRevisions = recording.flatMap(({ revisions }) => revisions)
   const lastRevisions = listLastWrites(recording).flatMap(({ revisions }) => revisions)
-  const listed = watchers.flatMap(({ responses }) => responses[0]?.objects ?? [])
   const known = watchers.flatMap(({ responses }) => responses.flatMap(({ objects }) => objects))
   const columns = new Map(watchers.map(({ kind }) => [kind, listKindColumns(printer, kind)]))
 
-  return groupBy(known, getUid).flatMap((versions): ObjectHistory[] => {
-    const first = versions[0]!
-    const isOwn = ({ object }: Revision) => getUid(object) === getUid(first)
-    const revisions = lastRevisions.filter(isOwn)
-    const latest = allRevisions.findLast(isOwn)
-    const after = latest?.object ?? first
-    const isGone = latest?.type === 'DELETED'
-    if (isGone && revisions.length === 0) return []
+  const objects = groupBy(known, getUid).map(([first]) => {
+    const all = allRevisions.filter(({ object }) => getUid(object) === getUid(first!))
+    const last = all.filter(revision => lastRevisions.includes(revision))
+    const after = all.at(-1)?.object ?? first!
+    return { all, last, after, initial: getStart(all, after), previous: last[0] && getStart(last, after) }
+  })
+  const isSequel = objects.some(({ initial, previous }) => previous && !initial)
 
-    const start = revisions[0]
-    const history = {
-      initial: listed.find(object => getUid(object) === getUid(first)),
-      before: start?.type === 'ADDED' ? undefined : (start?.previous ?? after),
+  return objects.map(({ all, last, after, initial, previous }): ObjectHistory => {
+    const isGone = all.at(-1)?.type === 'DELETED'
+    const isBystander = !isGone && after.metadata.ownerReferences?.length > 0
+    const revisions = isSequel && !initial && (previous || isBystander) ? last : all
+
+    return {
+      initial,
+      before: getStart(revisions, after),
+      previous,
       after,
       isGone,
       revisions,
       received: revisions.filter(({ number }) => watchers.some(({ events }) => events.has(number))),
-      columns: columns.get(first.kind) ?? [],
+      columns: columns.get(after.kind) ?? [],
+      group: `${after.kind} ${isSequel && last.length > 0}`,
     }
-    return [history]
   })
 }

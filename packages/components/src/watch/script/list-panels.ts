@@ -102,10 +102,9 @@ function describeResume(turn: Turn): StoryRow {
   const step = findStep(turn, 'resume')
   const expired = turn.watches.filter(({ isExpired }) => isExpired)
   const revision = String(Math.min(...(expired.length > 0 ? expired : turn.watches).map(watch => watch.offlineSince!)))
+  const resumed = { priority: PRIORITY.outcome, isResponse: true }
   if (expired.length === 0)
-    return createNotice(step, createPanelPhrase('resumed'), createPanelPhrase('after', { revision }), {
-      isResponse: true,
-    })
+    return createNotice(step, createPanelPhrase('resumed'), createPanelPhrase('after', { revision }), resumed)
 
   const fields = { kind: 'error', note: createPanelPhrase('restarted'), isResponse: true } as const
   return createNotice(step, '410 Gone', createPanelPhrase('too-old', { revision }), fields)
@@ -142,15 +141,10 @@ function listCommandRows(turn: Turn): StoryRow[] {
   if (received.length > 0 || restart.length > 0 || !context.write.command) return rows
 
   const lastStep = steps.findLastIndex(step => step.context === context)
+  const { action, command } = context.write
   // An action doesn't wait for its effects if a `sleep` follows.
-  if (
-    context.write.action &&
-    context.write.action.verb !== 'sleep' &&
-    steps[lastStep + 1]?.context.write.action?.verb === 'sleep'
-  )
-    return rows
-
-  return [...rows, createSilence(lastStep, shortenCommand(context.write.command))]
+  const isPending = action && action.verb !== 'sleep' && steps[lastStep + 1]?.context.write.action?.verb === 'sleep'
+  return isPending ? rows : [...rows, createSilence(lastStep, shortenCommand(command))]
 }
 
 function createTables(context: StepContext, name: string, watches: readonly ClientWatch[]): WatchTable[] {

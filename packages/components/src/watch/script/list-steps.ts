@@ -22,6 +22,8 @@ export interface WatchStep {
   groups: readonly (readonly Revision[])[]
   /** Those that its caption is about. */
   main: readonly Revision[]
+  /** The numbers of all that the last caption mentions. */
+  mentioned?: readonly number[]
   phase?: WatchPanelsChart['phase']
   params: NonNullable<Phrase['params']>
 }
@@ -62,8 +64,13 @@ export function listSteps(contexts: readonly StepContext[]): WatchStep[] {
   const outcome = hasOutcome ? explainOutcome(last.context) : undefined
   if (!outcome) return steps
 
-  const main = outcome.revision ? [outcome.revision] : []
-  return steps.with(-1, { ...last, main, params: { reasons: outcome.phrase } })
+  const mentioned = outcome.revisions.map(({ number }) => number)
+  return steps.with(-1, {
+    ...last,
+    main: outcome.revisions.slice(0, 1),
+    mentioned,
+    params: { reasons: outcome.phrase },
+  })
 }
 
 /** The first step in which the watchers can have a revision. Those after a command's last card belong to its step. */

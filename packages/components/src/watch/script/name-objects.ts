@@ -76,13 +76,8 @@ export function createObjectNames(
   const names = new Map<string, string>()
 
   const getFamily = (object: Unstructured) => `${object.kind}/${object.metadata.namespace}/${getStem(object)}`
-  for (const siblings of groupBy([...objects.values()], getFamily)) {
-    // `web v1` reveals nothing that `web v2` doesn't.
-    const isFamilyPublic = siblings.some(object => object.kind === 'ReplicaSet' && isPublic(object))
-
-    for (const object of siblings)
-      if (isFamilyPublic || isPublic(object)) names.set(getObjectId(object), nameSibling(object, siblings))
-  }
+  for (const siblings of groupBy([...objects.values()], getFamily))
+    for (const object of siblings.filter(isPublic)) names.set(getObjectId(object), nameSibling(object, siblings))
 
   function getPlainName(object: Unstructured): string | undefined {
     const { kind, metadata, involvedObject } = object

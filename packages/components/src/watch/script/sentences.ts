@@ -9,7 +9,7 @@ import { formatKind } from './name-objects.ts'
 import { createPhrase, fitsInCaption } from './phrases.ts'
 
 interface NameOptions {
-  /** Where it is in a sentence that gives it an article or a capital. */
+  /** Where it is in its sentence, for its article and its capital. */
   position?: 'first' | 'inner'
   /** The sentence already says that they are pods. */
   isBare?: boolean
@@ -26,10 +26,13 @@ const WRITER_PREFIX = 'scene.writer.'
 
 /** The length of each message's own words, by the end of its key. */
 const LENGTHS: readonly [key: RegExp, length: number][] = [
-  [/^and$|\.(?:writer|acted|named)$/, 3],
+  [/^(?:and|sentences)$|\.(?:writer|acted|named)$/, 3],
   [/^same-object$|\.(?:objects|watchers|controller|cells?|stayed|created|bound|recorded)$|outcomes\.deleted$/, 11],
   [/\.(?:received|offline|scaled|started)$|outcomes\.status$/, 17],
-  [/\.(?:completions|endpoints|kept|pods|readiness|rollout|unwatched|unready|hastened|converted|other-namespace)$/, 35],
+  [
+    /\.(?:completions|endpoints|kept|pods|readiness|rollout|unwatched|unready|hastened|converted|other-namespace|caught-up)$/,
+    35,
+  ],
   [
     /^reasons\.|\.(?:counted|surplus|same-name|replica-failure|restarted)$|writes\.(?:deleted|finalized|held|mixed)$/,
     45,
@@ -85,7 +88,7 @@ export function nameWriter({ request }: Revision, writers = 1): Phrase {
 
 /** `pod A`, `pods A and B`, or `5 pods` if the names are too long or private. */
 export function nameObjects(printer: ObjectPrinter, objects: readonly Unstructured[], options: NameOptions = {}): Text {
-  const { position, isBare, maxLength = MAX_LENGTH.names, getName = printer.getShortName } = options
+  const { position = 'inner', isBare, maxLength = MAX_LENGTH.names, getName = printer.getShortName } = options
   const count = objects.length
   const first = objects[0]!
   const isOneKind = objects.every(({ kind }) => kind === first.kind)
@@ -97,16 +100,14 @@ export function nameObjects(printer: ObjectPrinter, objects: readonly Unstructur
   if (isListed && (isBare || subject === names[0])) return joinNames(names)
 
   if (subject && !isBare && fitsInCaption(subject)) return addArticle([subject], position)
-  if (!resource) return createPhrase('outcomes.objects', { count, isPod: 'false' })
+  if (!resource) return createPhrase('outcomes.objects', { count })
   if (!isListed) return `${count} ${count === 1 ? formatKind(first) : resource}`
 
   return addArticle(names.with(0, `${resource} ${names[0]}`), position)
 }
 
 /** The first name starts with the kind. */
-function addArticle(names: readonly string[], position: NameOptions['position']): Text {
-  if (!position) return joinNames(names)
-
+function addArticle(names: readonly string[], position: string): Text {
   const first = names[0]!
   return createPhrase('outcomes.named', {
     position,

@@ -23,12 +23,12 @@ function createBanner(recording: readonly RecordedWrite[]): Phrase | undefined {
   return createPhrase('not-modelled', { names: texts.reduce((first, last) => createPhrase('list', { first, last })) })
 }
 
-function toStoryStep({ context: { input, write }, main, phase }: WatchStep): StoryStep {
+function toStoryStep({ context: { input, write }, main, mentioned, phase }: WatchStep): StoryStep {
   const { command, index = 0 } = write
   const isStopped = !input.continues && isStoppedBy(input.writes.slice(0, index + 1), API_SERVER)
   const focus = main.map(({ number }) => number)
 
-  return { apiServer: isStopped ? 'stopped' : 'running', command, writeIndex: write.index, phase, focus }
+  return { apiServer: isStopped ? 'stopped' : 'running', command, writeIndex: write.index, phase, focus, mentioned }
 }
 
 export function createStory(

@@ -2,6 +2,7 @@
 import type { Phrase } from '#scenes/frames'
 import type { NoRevision } from '../../commands/describe-command.ts'
 import type { WatchAction } from './cluster-actions.ts'
+import type { Delivery } from './list-deliveries.ts'
 import type { Revision } from './list-revisions.ts'
 import type { StepContext } from './print-objects.ts'
 import { parseSleepSeconds } from '#compiler/sleep'
@@ -13,8 +14,6 @@ import { groupBy } from './group-by.ts'
 import { listClients, listDeliveries } from './list-deliveries.ts'
 import { createPhrase } from './phrases.ts'
 import { fitsCaption, joinNames, joinSentences, nameObjects, nameWatchers, selectFitting } from './sentences.ts'
-
-type Delivery = ReturnType<typeof listDeliveries>[number]
 
 /** The most surprising come first, because a caption may not have room for all. */
 const REASONS = [
@@ -109,18 +108,14 @@ export function explainAction({ verb, target }: WatchAction): Phrase {
   return createPhrase(`actions.${verb}`, verb === 'sleep' ? { seconds: parseSleepSeconds(target) } : { target })
 }
 
-export function explainNoRevision({ isFailure, request, status = '' }: NoRevision): Phrase {
-  if (isFailure) return createPhrase(status ? 'refused' : 'failed', { status, reason: status.split(' ')[1] ?? '' })
-  return createPhrase(request ? 'unchanged' : 'not-sent')
-}
-
 /** Quotes the error, for which a card has no room. */
-export function explainError(noRevision: NoRevision): Phrase {
-  const { status = 'kubectl' } = noRevision
-  const message = noRevision.message?.split(' is forbidden: ').at(-1)
-  if (!message || status.endsWith('Conflict')) return explainNoRevision(noRevision)
+export function explainError({ isFailure, request, status, message }: NoRevision): Phrase {
+  const error = message?.split(' is forbidden: ').at(-1)
+  if (error && !status?.endsWith('Conflict'))
+    return createPhrase('quoted-error', { status: status ?? 'kubectl', error: truncateWords(error, MAX_ERROR_LENGTH) })
 
-  return createPhrase('quoted-error', { status, error: truncateWords(message, MAX_ERROR_LENGTH) })
+  if (!isFailure) return createPhrase(request ? 'unchanged' : 'not-sent')
+  return status ? createPhrase('refused', { status, reason: status.split(' ')[1] ?? '' }) : createPhrase('failed')
 }
 
 export function explainResume(context: StepContext): Phrase {

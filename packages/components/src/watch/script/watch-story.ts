@@ -32,6 +32,8 @@ export interface StoryPanel extends Pick<WatchPanel, 'name' | 'program' | 'watch
 export interface StoryStep extends Pick<WatchPanelsChart, 'apiServer' | 'command' | 'writeIndex' | 'phase'> {
   /** The revisions that its caption is about. */
   focus: readonly number[]
+  /** Those of its other sentences. */
+  mentioned?: readonly number[]
 }
 
 export interface WatchStory {

@@ -443,7 +443,7 @@ scene:
       stayed: '{object} stayed {isNoun, select, true {in } other {}}{status}.'
       caught-up: '{subject} got the missed events on resuming.'
       unchanged: No {kind} changed.
-      untouched: 'The {verb, select, patch {patch} label {label} annotate {annotation} cordon {cordon} taint {taint} other {previous command}} changed no {kind}.'
+      untouched: 'The {verb, select, patch {patch} label {label} annotate {annotation} cordon {cordon} taint {taint} last {last command} other {previous command}} changed no {kind}.'
     unwatched: These watches are only for {resources}.
     skipped: 'Not shown: other resources, and routine revisions in etcd.'
     resumed: '{subject} {count, plural, one {resumes} other {resume}} from {versions, plural, one {resourceVersion {resourceVersion}} other {their last resourceVersion}}. {hasEvents, select, true {The watch cache replays the missed events, in order.} other {No missed event matches.}}'

@@ -439,7 +439,7 @@ scene:
       stayed: '{object} {count, plural, one {est resté} other {sont restés}} {isNoun, select, true {en } other {}}{status}.'
       caught-up: '{subject} {count, plural, one {a} other {ont}} reçu les événements manqués.'
       unchanged: 'Aucun {kind, select, pod {pod} Node {nœud} other {objet {kind}}} n’a changé.'
-      untouched: '{verb, select, patch {Le patch} label {Le label} annotate {L’annotation} cordon {Le cordon} taint {Le taint} other {La commande précédente}} n’a changé aucun {kind, select, pod {pod} Node {nœud} other {objet {kind}}}.'
+      untouched: '{verb, select, patch {Le patch} label {Le label} annotate {L’annotation} cordon {Le cordon} taint {Le taint} last {La dernière commande} other {La commande précédente}} n’a changé aucun {kind, select, pod {pod} Node {nœud} other {objet {kind}}}.'
     unwatched: Ces watches ne portent que sur les {resources}.
     skipped: 'Non affichées : les autres ressources et les révisions de routine dans etcd.'
     resumed: '{subject} {count, plural, one {reprend} other {reprennent}} à {versions, plural, one {la resourceVersion {resourceVersion}} other {leur dernière resourceVersion}}. {hasEvents, select, true {Le watch cache rejoue les événements manqués, dans l’ordre.} other {Aucun événement manqué ne correspond.}}'

@@ -39,7 +39,8 @@ const LAST_CAPTIONS: Record<Example, string> = {
   tooLarge: 'No node fits pod web: “4 Insufficient cpu, 1 node(s) had untolerated taint(s)”.',
   drain: 'node-2 is now Ready, SchedulingDisabled. The ReplicaSet controller created B to replace A.',
   uncordon: 'node-2 is Ready again. 4 nodes stayed Ready.',
-  drainAndUncordon: 'The ReplicaSet controller created B to replace A. node-2 is Ready again. 4 nodes stayed Ready.',
+  drainAndUncordon:
+    'The ReplicaSet controller created B to replace A. node-2 is Ready again. The last command changed no pod.',
   twoPatches: 'In ConfigMap settings, data.fruit went from apple to kiwi.',
   restored: 'In ConfigMap settings, data.fruit is back to apple.',
   threeRuns: 'kubectl created pods a, b and c, which are now Running.',

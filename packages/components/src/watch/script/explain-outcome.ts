@@ -57,6 +57,21 @@ function explainPreviousCommand(context: StepContext, kind: string | undefined):
   return [createOutcome('untouched', { kind: nameKind(context, kind), verb: isDistinct ? verb : 'previous' })]
 }
 
+/** The watched kinds that no command has changed, and then those that only the last one has left alone. */
+function explainIdleKinds(context: StepContext, hasContrast: boolean): Phrase[] {
+  const { recording } = context.printer
+  const kinds = [...new Set(context.write.watchers.map(({ kind }) => kind))]
+  const idle = kinds.filter(kind => !changesKind(recording, kind))
+  const resting = kinds.filter(
+    kind => !hasContrast && !idle.includes(kind) && !changesKind(listLastWrites(recording), kind),
+  )
+
+  return [
+    ...idle.map(kind => createOutcome('unchanged', { kind: nameKind(context, kind) })),
+    ...resting.map(kind => createOutcome('untouched', { kind: nameKind(context, kind), verb: 'last' })),
+  ]
+}
+
 /** Names the watchers that got the events of some commands only when they resumed. */
 function explainCatchUp({ input, printer }: StepContext): Phrase[] {
   const names = printer.recording.flatMap(({ watchers }) =>
@@ -107,15 +122,12 @@ export function explainOutcome(context: StepContext): Outcome | undefined {
   const kind = sole.length > 0 ? undefined : main[0]?.revision.object.kind
   const siblings = histories.filter(({ after }) => after.kind === kind)
   const previous = explainPreviousCommand(context, siblings.some(({ before }) => before) ? kind : undefined)
-  const idle = [...new Set(write.watchers.map(watcher => watcher.kind))].filter(
-    item => !changesKind(printer.recording, item),
-  )
   const sentences = selectFitting([
     ...main.slice(0, 1).map(({ phrase }) => phrase),
     ...explainCatchUp(context),
     ...main.slice(1).map(({ phrase }) => phrase),
     ...previous,
-    ...idle.map(item => createOutcome('unchanged', { kind: nameKind(context, item) })),
+    ...explainIdleKinds(context, previous.length + sole.length > 0),
     ...otherFindings.map(({ phrase }) => phrase),
     ...explainAlike(printer, siblings, describeConstancy).map(({ phrase }) => phrase),
   ]).slice(0, MAX_SENTENCES)

@@ -3,7 +3,7 @@ import { h } from 'vue'
 
 /** A longer name may wrap, and can make a scene's caption need smaller type. In characters. */
 const MAX_NAME_LENGTH = 25
-const LINE_LENGTH = 72
+const LINE_LENGTH = 70
 const TWO_LINES_LENGTH = 130
 
 const RE_NAME = /[^\s-]+(?:-[^\s-]+)+/g

@@ -91,7 +91,7 @@ export function explainChanges(context: StepContext, histories: readonly ObjectH
   }
   const others = changed.filter(history => !isTold(history))
 
-  const findings = [
+  const findings: Finding[] = [
     ...[...special.values()].flatMap(finding => finding ?? []),
     ...compared.map(({ phrase, group }) => ({
       phrase,

@@ -17,7 +17,7 @@ function splitLines(text: string): string[] {
     text.slice(0, index),
     text.slice(index + 1),
   ])
-  return splits.findLast(lines => lines.every(({ length }) => length <= LINE_LENGTH)) ?? []
+  return splits.find(lines => lines.every(({ length }) => length <= LINE_LENGTH)) ?? []
 }
 
 function keepTogether(text: string) {

@@ -192,6 +192,15 @@ it('shows no replayed MODIFIED before the ADDED of its pod', async () => {
   expect(rows!.join()).toMatch(/DELETED cache.*ADDED queue.*MODIFIED queue/)
 })
 
+it('keeps the resume, the ADDED and the DELETED of a replay that doesn’t fit', async () => {
+  const [rows] = await playRows({
+    watchers: [{ name: 'dashboard', offline: [2, 3] }, { name: 'audit' }],
+    writes: ['kubectl run one --image=nginx', 'kubectl run two --image=nginx', 'kubectl delete pod one'],
+  })
+
+  expect(rows!.join()).toMatch(/> resumed.*> ADDED two.*> DELETED one/)
+})
+
 it('keeps the kind of a listed custom resource in its file', async () => {
   const names = { plural: 'widgets', kind: 'Unannounced' }
   const versions = [{ name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: { type: 'object' } } }]

@@ -65,9 +65,10 @@ function rankRows({ steps, panels }: WatchStory, panel: StoryPanel, step: number
   const outcomes = new Set(new Map(changes.map(row => [`${steps[row.step]?.writeIndex} ${row.text}`, row])).values())
 
   function getPriority(row: StepRow, isHighlighted: boolean): number {
-    // Of a new list, one row stays as long as the answer that it follows.
-    if (isHighlighted)
-      return row.kind === 'list' && row.priority > PRIORITY.essential ? PRIORITY.state : PRIORITY.caption
+    // A replay or a new list can be long, so only its essential rows stay as long as the answer that it follows.
+    const isDetail = row.isResponse && row.kind !== 'notice' && row.priority > PRIORITY.essential
+    if (isHighlighted && !isDetail) return PRIORITY.caption
+    if (isHighlighted && row.kind === 'list') return PRIORITY.state
     if (steps[step]!.mentioned?.includes(row.revision!)) return PRIORITY.mentioned
     if (row === changes.at(-1)) return Math.min(row.priority, PRIORITY.state)
     return outcomes.has(row) ? Math.min(row.priority, PRIORITY.outcome) : row.priority

@@ -148,6 +148,12 @@ export const WATCH_EXAMPLES = {
     setup: [createWeb(2)],
     writes: [1, 2].map(replicas => `kubectl scale deployment web --replicas=${replicas}`),
   },
+  unnamedNeighbour: {
+    watchers: watch('deployments'),
+    files: joinManifests(createDeployment('blue', 1), createDeployment('green', 1)),
+    setup: [APPLY],
+    writes: ['kubectl scale deployment blue --replicas=2'],
+  },
   caughtUp: {
     watchers: [{ name: 'dashboard', offline: [1] }],
     writes: ['kubectl run web --image=nginx', 'kubectl label pod web tier=front'],

@@ -47,6 +47,7 @@ const LAST_CAPTIONS: Record<Example, string> = {
   createAndHeal: 'The controller counted 2 of 3 pods, so it created D to replace A. Pods B and C stayed Running.',
   downAndUp:
     'The ReplicaSet controller deleted pod A. The ReplicaSet controller created pod C, which is now Running on node-2.',
+  unnamedNeighbour: 'Deployment blue now has 2 of 2 pods ready.',
   caughtUp: 'Pod web now has the label tier=front. dashboard got the missed events on resuming.',
   noControllers: 'Deployment web now has 1 of 3 pods ready. No pod changed.',
 }

@@ -135,6 +135,8 @@ export function describeConstancy(printer: ObjectPrinter, history: ObjectHistory
   if (!before || isGone || isReady(before) !== isReady(after) || hasEverChanged(history)) return undefined
 
   const counts = countPods(printer, after)
+  // Without its name, a workload would pass for the one that has changed.
+  if (counts && !printer.getName(after)) return undefined
   if (counts) return counts.ready > 0 && counts.ready === counts.desired ? ['kept', counts] : undefined
 
   const status = ['Pod', 'Node'].includes(after.kind) ? quoteStatus(printer, after) : undefined

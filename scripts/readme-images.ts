@@ -140,7 +140,7 @@ const GROUPS = new Map(
     article: captureSampleArticle,
     outline: async (browser: Browser) => saveImage('outline.png', await captureOutline(browser)),
     model: async (browser: Browser) => saveImage('model-talk.png', await captureModelTalk(browser)),
-    watch: async () => saveImage('watch-timeline.png', await captureWatchExample()),
+    watch: async () => saveImage('watch-example.png', await captureWatchExample()),
     layouts: async () => saveImages(await captureLayouts()),
     themes: async (browser: Browser) => saveImages(await captureThemes(browser)),
     scenes: renderSceneGallery,

@@ -1,18 +1,17 @@
 import type { Shape } from '../shapes.ts'
 import { createPath, round } from '../shapes.ts'
 
-/** Icons are defined on a square grid of this size, with absolute coordinates. */
+/** Icons are defined on a square grid of this size, relative to its centre, so that repeated ones compress well. */
 const GRID_SIZE = 24
-const RE_COORDINATES = /([\d.]+),([\d.]+)/g
+const RE_NUMBER = /[\d.]+/g
 
-const CHIP =
-  'M5,5 19,5 19,19 5,19zM10,10 14,10 14,14 10,14zM9,1 9,5M15,1 15,5M9,19 9,23M15,19 15,23M1,9 5,9M1,15 5,15M19,9 23,9M19,15 23,15'
-const CUP = 'M6,2 18,2 18,9Q18,15 13,16L13,20 17,20 17,22 7,22 7,20 11,20 11,16Q6,15 6,9z'
-const HANDLES = 'M6,4.5 2,4.5Q2,11 7,12M18,4.5 22,4.5Q22,11 17,12'
+const CHIP = 'm-7-7h14v14h-14zm5 5h4v4h-4zm-1-9v4m6-4v4m-6 14v4m6-4v4m-14-14h4m-4 6h4m14-6h4m-4 6h4'
+const CUP = 'm-6-10h12v7q0 6-5 7v4h4v2h-10v-2h4v-4q-5-1-5-7z'
+const HANDLES = 'm-6-7.5h-4q0 6.5 5 7.5m11-7.5h4q0 6.5-5 7.5'
 
 function placeIcon(pathData: string, centreX: number, centreY: number, size: number): string {
-  const place = (value: string, centre: number) => round(centre + (Number(value) / GRID_SIZE - 0.5) * size)
-  return pathData.replace(RE_COORDINATES, (_, x, y) => `${place(x, centreX)} ${place(y, centreY)}`)
+  const scaled = pathData.replace(RE_NUMBER, value => ((Number(value) * size) / GRID_SIZE).toFixed(2))
+  return `M${round(centreX)} ${round(centreY)}${scaled}`
 }
 
 /** A column of CPU icons, as one path. */

@@ -15,6 +15,13 @@ it('breaks a caption between its sentences if both fit a line', async () => {
   expect((await render(lines.join(' '))).match(RE_LINE)).toEqual(lines)
 })
 
+it.each([
+  'Done. THE SCHEDULER BINDS THE POD TO A NODE THAT HAS ENOUGH ROOM FOR IT.',
+  'Готово. Планировщик назначает поду узел, на котором достаточно свободного ЦП.',
+])('lets a sentence in wide letters wrap: %s', async text => {
+  expect(await render(text)).not.toContain('caption-line')
+})
+
 it('otherwise keeps a sentence’s article with its next word', async () => {
   const html = await render(`Done. The controller ${'and so on '.repeat(8)}stops.`)
 

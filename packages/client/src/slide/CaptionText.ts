@@ -10,6 +10,14 @@ const RE_NAME = /[^\s-]+(?:-[^\s-]+)+/g
 /** Names such as `node-2`, and a sentence's article with its next word. */
 const RE_UNBROKEN = /((?<=\. )(?:The|Les?|La) [^\s-]+(?:-[^\s-]+)*|[^\s-]+(?:-[^\s-]+)+)/
 const RE_SENTENCE_END = /(?<=\.) (?=\S)/g
+const RE_CAPITAL = /[A-Z]/g
+const RE_OTHER_ALPHABET = /(?!\p{Script=Latin})\p{L}/u
+
+/** A capital is about a third wider than the average letter, and other alphabets can be much wider. */
+function fitsLine(text: string): boolean {
+  const capitals = text.match(RE_CAPITAL)?.length ?? 0
+  return !RE_OTHER_ALPHABET.test(text) && text.length + capitals / 3 <= LINE_LENGTH
+}
 
 /** Splits between two sentences, if each part fits one line of a scene's caption. */
 function splitLines(text: string): string[] {
@@ -17,7 +25,7 @@ function splitLines(text: string): string[] {
     text.slice(0, index),
     text.slice(index + 1),
   ])
-  return splits.find(lines => lines.every(({ length }) => length <= LINE_LENGTH)) ?? []
+  return splits.find(lines => lines.every(fitsLine)) ?? []
 }
 
 function keepTogether(text: string) {

@@ -69,7 +69,7 @@ export function drawWatchPanels(canvas: ChartCanvas, chart: PanelsChart, frames:
   const cards = layOutCards(chart, layout.etcd)
   const animateArrival = (row: Row) => fadeIn(...findBeat(beats, row).times.receive!)
 
-  const command = { text: `$ ${chart.command}`, style: { mono: true, weight: 600, fill: ink } }
+  const command = { text: `$ ${chart.command}`, style: { mono: true, fill: ink } }
   if (chart.command) canvas.add('command', layout.command, drawFittedText(layout.command, [command]), fadeIn(0))
   if (chart.banner) drawBanner(canvas, chart.banner, layout.banner)
 

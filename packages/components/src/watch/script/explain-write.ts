@@ -84,9 +84,10 @@ export function explainWrite({ printer }: StepContext, main: readonly Revision[]
     isApiServer: String(program === 'kube-apiserver'),
     program,
     writers,
-    object: nameObjects(printer, objects),
+    named: nameObjects(printer, objects),
     objects: objects.length,
-    // Released translations use it.
+    // Released translations use these two.
+    object: nameObjects(printer, objects, { position: 'plain' }),
     age: '',
     detail: '',
     revisions: main.length,

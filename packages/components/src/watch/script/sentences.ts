@@ -9,8 +9,8 @@ import { formatKind } from './name-objects.ts'
 import { createPhrase, fitsInCaption } from './phrases.ts'
 
 interface NameOptions {
-  /** Where it is in its sentence, for its article and its capital. */
-  position?: 'first' | 'inner'
+  /** Where it is in its sentence, for its article and its capital. `plain` has no article. */
+  position?: 'first' | 'inner' | 'plain'
   /** The sentence already says that they are pods. */
   isBare?: boolean
   maxLength?: number
@@ -100,7 +100,8 @@ export function nameObjects(printer: ObjectPrinter, objects: readonly Unstructur
   if (isListed && (isBare || subject === names[0])) return joinNames(names)
 
   if (subject && !isBare && fitsInCaption(subject)) return addArticle([subject], position)
-  if (!resource) return createPhrase('outcomes.objects', { count })
+  // Released translations use `isPod`.
+  if (!resource) return createPhrase('outcomes.objects', { count, isPod: 'false' })
   if (!isListed) return `${count} ${count === 1 ? formatKind(first) : resource}`
 
   return addArticle(names.with(0, `${resource} ${names[0]}`), position)

@@ -191,7 +191,10 @@ describe.runIf(hasControlPlane())('a real control plane (needs kube-apiserver)',
 
     const lastList = rows.filter(({ kind, isNew }) => kind === 'list' && (isNew || restart.length === 0))
     const deleted = rows.filter(({ label }) => label === 'DELETED').map(({ text }) => text)
-    const cachedNames = lastList.flatMap(({ text }) => text.split(', ')).filter(name => !deleted.includes(name))
-    expect(cachedNames.sort()).toEqual(await listNames())
+    const listed = lastList.flatMap(({ text }) => text.split(/,? /)).filter(name => !deleted.includes(name))
+    // A list counts its system objects instead of naming them.
+    const realNames: string[] = await listNames()
+    const ownNames = realNames.filter(name => name !== 'kube-root-ca.crt')
+    expect(listed).toEqual([...ownNames, `+${realNames.length - ownNames.length}`])
   })
 })

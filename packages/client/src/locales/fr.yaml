@@ -355,7 +355,7 @@ scene:
       ready: '{writer} {writers, plural, one {signale} other {signalent}} que {named} {objects, plural, one {est} other {sont}} Ready.'
       unready: '{writer} {writers, plural, one {signale} other {signalent}} que {named} {objects, plural, one {n’est} other {ne sont}} plus Ready.'
       finished: '{writer} {writers, plural, one {signale} other {signalent}} l’état {result} pour {named}.'
-      status: '{writer} {writers, plural, one {met} other {mettent}} à jour le statut dans {named}.'
+      status: '{writer} {writers, plural, one {écrit} other {écrivent}} un nouveau statut pour {named}.'
       terminating: '{writer} {writers, plural, one {marque} other {marquent}} seulement {named} d’un deletionTimestamp.'
       held: '{writer} {writers, plural, one {veut} other {veulent}} supprimer {named}, mais {hasDetail, select, true {le finalizer {detail}} other {un finalizer}} {objects, plural, one {le} other {les}} retient.'
       deleted: '{program, select, etcd {Le bail expire pour {named}} other {{writer} {isApiServer, select, true {supprime {named} d’etcd} other {{writers, plural, one {fait} other {font}} supprimer {named} par le serveur d’API}}}}.'

@@ -436,6 +436,7 @@ scene:
       status: '{object} {count, plural, one {is} other {are}} {isBack, select, true {{isNoun, select, true {in } other {}}{status} again} other {now {isNoun, select, true {in } other {}}{status}}}.'
       readiness: '{object} {count, plural, one {is} other {are}} {isReady, select, true {now Ready} other {still {isNoun, select, true {in } other {}}{status}, but no longer Ready}}.'
       pods: '{object} {isBack, select, true {{count, plural, one {is} other {are}} back to} other {now {count, plural, one {has} other {have}}}} {desired, plural, =0 {0 pods} one {{ready} of # pod ready} other {{ready} of # pods ready}}.'
+      image: the image
       cells: 'In {object}, {detail}.'
       cell: '{detail} {change, select, removed {is gone} set {is now {after}} restored {is back to {after}} changed {went from {before} to {after}} other {has changed}}'
       items: '{object} {isAdded, select, true {now} other {no longer}} {count, plural, one {has} other {have}} the {item}{items, plural, one {} other {s}} {detail}.'
@@ -445,7 +446,7 @@ scene:
       caught-up: '{subject} {count, plural, other {got}} the missed events on resuming.'
       unchanged: No {kind} changed.
       untouched: 'The {verb, select, patch {patch} label {label} annotate {annotation} cordon {cordon} taint {taint} last {last command} other {previous command}} changed no {kind}.'
-    unwatched: These watches are only for {resources}.
+    unwatched: This slide watches only {resources}.
     skipped: 'Not shown: other resources, and routine revisions in etcd.'
     resumed: '{subject} {count, plural, one {resumes} other {resume}} from {versions, plural, one {resourceVersion {resourceVersion}} other {their last resourceVersion}}. {hasEvents, select, true {The watch cache replays the missed events, in order.} other {No missed event matches.}}'
     simplified: 'Not shown: minor fields, and controllers’ writes to other resources. +N counts further MODIFIED events.'

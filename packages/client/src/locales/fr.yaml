@@ -431,6 +431,7 @@ scene:
       status: '{object} {count, plural, one {est} other {sont}} {isBack, select, true {de nouveau} other {maintenant}} {isNoun, select, true {en } other {}}{status}.'
       readiness: '{object} {count, plural, one {est} other {sont}} {isReady, select, true {maintenant Ready} other {toujours {isNoun, select, true {en } other {}}{status}, mais {count, plural, one {n’est} other {ne sont}} plus Ready}}.'
       pods: '{object} {isBack, select, true {{count, plural, one {est revenu} other {sont revenus}} à} other {{count, plural, one {a} other {ont}} maintenant}} {desired, plural, =0 {0 pod} other {{ready, plural, one {# pod prêt} other {# pods prêts}} sur {desired}}}.'
+      image: l’image
       cells: 'Dans {object}, {detail}.'
       cell: '{detail} {change, select, removed {a disparu} set {passe à {after}} restored {revient à {after}} changed {passe de {before} à {after}} other {a changé}}'
       items: '{object} {isAdded, select, true {{count, plural, one {porte} other {portent}} maintenant} other {ne {count, plural, one {porte} other {portent}} plus}} {items, plural, one {le {item}} other {les {item}s}} {detail}.'
@@ -440,7 +441,7 @@ scene:
       caught-up: '{subject} {count, plural, one {a} other {ont}} reçu les événements manqués.'
       unchanged: 'Aucun {kind, select, pod {pod} Node {nœud} other {objet {kind}}} n’a changé.'
       untouched: '{verb, select, patch {Le patch} label {Le label} annotate {L’annotation} cordon {Le cordon} taint {Le taint} last {La dernière commande} other {La commande précédente}} n’a changé aucun {kind, select, pod {pod} Node {nœud} other {objet {kind}}}.'
-    unwatched: Ces watches ne portent que sur les {resources}.
+    unwatched: Cette diapositive ne suit que les {resources}.
     skipped: 'Non affichées : les autres ressources et les révisions de routine dans etcd.'
     resumed: '{subject} {count, plural, one {reprend} other {reprennent}} à {versions, plural, one {la resourceVersion {resourceVersion}} other {leur dernière resourceVersion}}. {hasEvents, select, true {Le watch cache rejoue les événements manqués, dans l’ordre.} other {Aucun événement manqué ne correspond.}}'
     simplified: 'Omis : les champs mineurs, et les écritures des contrôleurs ailleurs. +N compte les autres MODIFIED.'

@@ -18,7 +18,7 @@ const LAST_CAPTIONS: Record<Example, string> = {
     'The ReplicaSet controller created pod C, which is now in ImagePullBackOff on node-2. Pods A and B stayed Running.',
   rollback: 'ReplicaSet web v2 is back to 0 pods. ReplicaSet web v1 kept its 2 pods throughout.',
   rollout: 'The rollout replaced A, B and C with D, E and F.',
-  newImage: 'In Deployment web, IMAGES went from nginx:1.27 to nginx:1.28.',
+  newImage: 'In Deployment web, the image went from nginx:1.27 to nginx:1.28.',
   blueGreen: 'EndpointSlice shop now lists B (green) instead of A (blue). No pod changed.',
   twoWorkloads:
     'The ReplicaSet controller deleted pod A. The ReplicaSet controller created pod B, which is now Running on node-1.',

@@ -13,7 +13,7 @@ import scene from '../../src/watch/etcd-watch.ts'
 import { foldItems } from '../../src/watch/script/fold-items.ts'
 import { drawInEnglish, getStartTime } from '../chart-timing.ts'
 import { OWN_WATCHES } from './own-watches.ts'
-import { formatRows, listCharts, playRows } from './play-watch-steps.ts'
+import { formatRows, getWatchCaptions, listCharts, playRows } from './play-watch-steps.ts'
 import { findTextProblems, listTexts } from './watch-texts.ts'
 
 const TRANSLATORS = ['en', 'fr'].map(language => createTranslator(language, readMessages(language)))
@@ -188,6 +188,37 @@ describe('the last page', () => {
     })
 
     expect(rows!.at(-1)).toBe('no event after “sleep”')
+  })
+
+  it('ends a rollout with its new version, and marks only what differs from the row above', async () => {
+    const input = {
+      watchers: ['deployments', 'replicasets'].map(resource => ({ name: resource, resource })),
+      setup: ['kubectl create deployment web --image=nginx:1.14.2 --replicas=2'],
+      writes: ['kubectl set image deployment/web nginx=nginx:1.16.1'],
+    }
+
+    expect((await playRows(input))[0]).toEqual(['listed web 2/2 2 nginx:1.14.2', 'MODIFIED web 2/2 2 [nginx:1.16.1]'])
+    expect((await getWatchCaptions(input, 'en')).at(-1)).toContain('ReplicaSet web v2 now has 2 of 2 pods ready.')
+  })
+
+  it('repeats no row, and has no line for a sleep in which nothing happens', async () => {
+    const panels = await playRows({
+      watchers: [{ name: 'jobs', resource: 'jobs' }, { name: 'pods' }],
+      writes: ['kubectl create job hello --image=busybox -- echo hello', 'sleep 30'],
+    })
+
+    expect(panels[1]!.filter(row => row.includes('Completed'))).toEqual(['MODIFIED A [Completed]'])
+    expect(panels.join()).not.toContain('no event')
+  })
+
+  it('keeps the revision of an eviction that its caption mentions', async () => {
+    const charts = await listCharts({
+      watchers: [{ name: 'nodes', resource: 'nodes' }, { name: 'pods' }],
+      setup: ['kubectl create deployment web --image=nginx --replicas=4'],
+      writes: ['stop node-2', 'sleep 400'],
+    })
+
+    expect(charts.at(-1)!.cards.map(({ writer }) => writer?.name)).toContain('taint-eviction controller')
   })
 
   it('says that a panel has got nothing', async () => {

@@ -262,7 +262,7 @@ describe('the talk’s controls', () => {
 
   it('don’t claim that nobody watches nodes', async () => {
     const frames = await prepareAndPlay(scene, { continues: true, writes: ['kubectl drain node-2'] })
-    expect(drawInEnglish(frames)[1]!.caption).toContain('These watches are only for pods.')
+    expect(drawInEnglish(frames)[1]!.caption).toContain('This slide watches only pods.')
   })
 })
 

@@ -70,13 +70,14 @@ function comparePodCounts(printer: ObjectPrinter, history: ObjectHistory): Compa
 
 /** `wording` says whether to quote the earlier value, to leave it out, or that the last one is the first again. */
 function describeCellChange(
-  { header: detail, getCell }: ObjectColumn,
+  { header, getCell }: ObjectColumn,
   earlier: Unstructured,
   last: Unstructured,
   wording: 'changed' | 'set' | 'restored',
 ): Phrase {
   const before = getCell(earlier)
   const after = getCell(last)
+  const detail = header === 'IMAGES' && !after.includes(',') ? createOutcome('image') : header
 
   if (isEmpty(after)) return createOutcome('cell', { detail, change: 'removed' })
   if (after === HIDDEN || after.length > MAX_VALUES_LENGTH) return createOutcome('cell', { detail, change: 'hidden' })

@@ -21,7 +21,7 @@ function estimateCardLines({ subject, details, writer }: StoryCard): number {
 
 /** A revision stays longer while a panel shows its event. Their numbers show where some are left out. */
 function createCards(story: WatchStory, step: number, panels: readonly WatchPanel[], height: number): WatchCard[] {
-  const { focus } = story.steps[step]!
+  const { focus, mentioned = [] } = story.steps[step]!
   const inPanels = new Set(panels.flatMap(({ rows }) => rows.map(({ revision }) => revision)))
   const isHighlighted = ({ revisions, step: start }: StoryCard) =>
     revisions.length > 0 ? revisions.some(revision => focus.includes(revision)) : start === step
@@ -29,7 +29,9 @@ function createCards(story: WatchStory, step: number, panels: readonly WatchPane
   const items = story.cards.flatMap((card, index) => {
     const bonus = card.revisions.some(revision => inPanels.has(revision)) ? IN_PANEL_BONUS : 0
     const rank = card.step === step ? Math.min(card.priority, PRIORITY.outcome + IN_PANEL_BONUS) : card.priority
-    const priority = isHighlighted(card) ? PRIORITY.caption : rank - bonus
+    const isMentioned = card.revisions.some(revision => mentioned.includes(revision))
+    const limit = isMentioned ? PRIORITY.state : Infinity
+    const priority = isHighlighted(card) ? PRIORITY.caption : Math.min(rank - bonus, limit)
     const size = measureCard(estimateCardLines(card))
     return card.step <= step ? [{ card, id: String(index), priority, size }] : []
   })

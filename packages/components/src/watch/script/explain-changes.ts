@@ -16,11 +16,13 @@ import { explainDelivery, explainStep } from './watch-captions.ts'
 
 type Compare = (printer: ObjectPrinter, history: ObjectHistory) => Comparison | undefined
 
-/** The last row that changes its status, or else another cell. */
-function findLastChange({ received, columns }: ObjectHistory): Revision {
+/** The last row that changes its status, or else its image, or else another cell. */
+function findLastChange({ before, after, received, columns }: ObjectHistory): Revision {
   const findChange = (candidates: typeof columns) =>
     received.findLast(({ object, previous }) => previous && candidates.some(item => item.hasChanged(previous, object)))
-  return findChange(columns.filter(({ header }) => header === 'STATUS')) ?? findChange(columns) ?? received.at(-1)!
+  const status = columns.filter(({ header }) => header === 'STATUS')
+  const image = columns.filter(({ header, hasChanged }) => header === 'IMAGES' && before && hasChanged(before, after))
+  return findChange(status) ?? findChange(image) ?? findChange(columns) ?? received.at(-1)!
 }
 
 /** One sentence for all objects of which `compare` says the same. */

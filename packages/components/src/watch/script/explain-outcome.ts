@@ -117,7 +117,10 @@ export function explainOutcome(context: StepContext): Outcome | undefined {
 
   // Of the other kinds, pods say most, and then what came first.
   const getOrder = ({ revision, start }: Finding) => (revision.object.kind === 'Pod' ? 0 : start)
-  const otherFindings = others.map(findings => findings[0]!).sort((a, b) => getOrder(a) - getOrder(b))
+  // A rollout's result is its new ReplicaSet, and not the empty one.
+  const pickFinding = (findings: Finding[]) =>
+    findings.find(({ phrase }) => phrase.params?.desired !== 0) ?? findings[0]!
+  const otherFindings = others.map(pickFinding).sort((a, b) => getOrder(a) - getOrder(b))
 
   const kind = sole.length > 0 ? undefined : main[0]?.revision.object.kind
   const siblings = histories.filter(({ after }) => after.kind === kind)

@@ -27,7 +27,7 @@ interface Foldable {
 /** An item, or consecutive ones that are left out. */
 type Folded<Item> = Item | Item[]
 
-function groupHidden<Item>(items: readonly Item[], shown: readonly Item[]): Folded<Item>[] {
+export function groupHidden<Item>(items: readonly Item[], shown: readonly Item[]): Folded<Item>[] {
   const folded: Folded<Item>[] = []
 
   for (const item of items) {

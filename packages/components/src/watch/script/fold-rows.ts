@@ -3,7 +3,8 @@ import type { Phrase, WatchPanel, WatchRow } from '#scenes/frames'
 import type { StoryPanel, StoryRow, WatchStory } from './watch-story.ts'
 import { sum } from '#compiler/sum'
 import { GAP, measureTitle, MIN_ROW_HEIGHT, PANEL_PADDING } from '../panels/sizes.ts'
-import { foldItems, PRIORITY } from './fold-items.ts'
+import { foldItems, groupHidden, PRIORITY } from './fold-items.ts'
+import { HIDDEN } from './public-values.ts'
 import { BEFORE, createNotice, createPanelPhrase, estimateText } from './watch-story.ts'
 
 interface PanelSize extends Pick<WatchPanel, 'headers' | 'titleLines' | 'rowLines'> {
@@ -139,11 +140,45 @@ function describeFold(hidden: readonly { row: StoryRow }[]): Phrase {
   return createPanelPhrase('folded', { count: sum(hidden.map(({ row }) => row.count ?? 1)) })
 }
 
+/** The nearest row above it that has the same object. */
+function findRowAbove(row: StepRow, rows: readonly StepRow[]): StepRow | undefined {
+  return rows.slice(0, rows.indexOf(row)).findLast(({ text }) => text === row.text)
+}
+
+/** A change loses its mark if the value that it replaces is folded, and the row above has the new value too. */
+function listVisibleCells(row: StepRow, shown: readonly StepRow[], all: readonly StepRow[]): WatchRow['cells'] {
+  const above = findRowAbove(row, shown)
+  if (row.label !== 'MODIFIED' || above === findRowAbove(row, all)) return row.cells
+
+  return row.cells.map((cell, index) =>
+    cell.text !== HIDDEN && cell.text === above?.cells[index]?.text ? { ...cell, isChanged: false } : cell,
+  )
+}
+
+/** Whether it looks just like its object's row above. */
+function isRepeat(row: StepRow, shown: readonly StepRow[], all: readonly StepRow[]): boolean {
+  const above = findRowAbove(row, shown)
+  if (row.label !== 'MODIFIED' || above?.label !== row.label || row.isResponse) return false
+
+  const cells = listVisibleCells(row, shown, all)
+  return (
+    cells.length > 0 && cells.every(({ text, isChanged }, index) => !isChanged && text === above.cells[index]?.text)
+  )
+}
+
 export function createPanel(story: WatchStory, panel: StoryPanel, panelSize: PanelSize, step: number): WatchPanel {
   const { name, program, watches } = panel
   const { hasFoldRows, ...size } = panelSize
   const ranked = rankRows(story, panel, step).map(item => ({ ...item, size: Math.min(item.size, size.rowLines) }))
-  const folded = foldItems(ranked, size.rowLines, hasFoldRows ? 1 : 0)
+  const all = ranked.map(({ row }) => row)
+  const fitting = foldItems(ranked, size.rowLines, hasFoldRows ? 1 : 0).flatMap(item =>
+    Array.isArray(item) ? [] : item,
+  )
+  const shown = fitting.map(({ row }) => row)
+  const kept = fitting.filter(
+    ({ row, isHighlighted }) => isHighlighted || row.priority <= PRIORITY.essential || !isRepeat(row, shown, all),
+  )
+  const folded = groupHidden(ranked, kept)
 
   const rows = folded.flatMap((entry, index): WatchRow[] => {
     if (Array.isArray(entry)) {
@@ -151,11 +186,12 @@ export function createPanel(story: WatchStory, panel: StoryPanel, panelSize: Pan
       return hasFoldRows ? [{ id, kind: 'fold', label: describeFold(entry), text: '', cells: [] }] : []
     }
 
-    const { id, kind, label, text, cells, revision, note, priority } = entry.row
+    const { id, kind, label, text, revision, note, priority } = entry.row
+    const cells = listVisibleCells(entry.row, shown, all)
     const gap = folded[index + 1]
     const state = { isNew: entry.row.step === step, isHighlighted: entry.isHighlighted, isNoteBelow: entry.size > 1 }
     const isEssential = priority <= PRIORITY.essential && entry.row.step !== BEFORE
-    const skipsChange = Array.isArray(gap) && gap.some(item => item.priority < PRIORITY.routine)
+    const skipsChange = Array.isArray(gap) && gap.some(({ row }) => row.priority < PRIORITY.routine)
     return [
       { id, kind, label, text, cells, revision, note, isEssential, precedesGap: skipsChange && !hasFoldRows, ...state },
     ]

@@ -144,7 +144,9 @@ function listCommandRows(turn: Turn): StoryRow[] {
   const { action, command } = context.write
   // An action doesn't wait for its effects if a `sleep` follows.
   const isPending = action && action.verb !== 'sleep' && steps[lastStep + 1]?.context.write.action?.verb === 'sleep'
-  return isPending ? rows : [...rows, createSilence(lastStep, shortenCommand(command))]
+  const previous = steps[findStep(turn) - 1]?.context.write
+  const isIdleSleep = action?.verb === 'sleep' && context.write.revisions.length === 0 && !previous?.action
+  return isPending || isIdleSleep ? rows : [...rows, createSilence(lastStep, shortenCommand(command))]
 }
 
 function createTables(context: StepContext, name: string, watches: readonly ClientWatch[]): WatchTable[] {

@@ -27,7 +27,10 @@ const WRITER_PREFIX = 'scene.writer.'
 /** The length of each message's own words, by the end of its key. */
 const LENGTHS: readonly [key: RegExp, length: number][] = [
   [/^(?:and|sentences)$|\.(?:writer|acted|named)$/, 3],
-  [/^same-object$|\.(?:objects|watchers|controller|cells?|stayed|created|bound|recorded)$|outcomes\.deleted$/, 11],
+  [
+    /^same-object$|\.(?:objects|watchers|controller|cells?|image|stayed|created|bound|recorded)$|outcomes\.deleted$/,
+    11,
+  ],
   [/\.(?:received|offline|scaled|started)$|outcomes\.status$/, 17],
   [
     /\.(?:completions|endpoints|kept|pods|readiness|rollout|unwatched|unready|hastened|converted|other-namespace|caught-up)$/,

@@ -319,9 +319,9 @@ it('shows why preemption prefers one node', () => {
   })
 
   expect(readStep(frames, 'preempt')).toMatchObject({
-    'a/verdict': 'would preempt priority 500',
+    'a/verdict': 'would preempt a pod of priority 500',
     'b/verdict': 'preempts p1',
-    'c/verdict': 'only 1 CPU free, no lower priority',
+    'c/verdict': 'only 1 CPU free, no lower-priority pod to preempt',
   })
 })
 

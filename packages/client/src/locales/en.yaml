@@ -113,7 +113,8 @@ scene:
       better: '{plugin, select, NodeResourcesBalancedAllocation {better balanced} PodTopologySpread {spreads better} TaintToleration {fewer taints} NodeAffinity {preferred} InterPodAffinity {better neighbours} ImageLocality {less to pull} other {more points}}'
       worse: '{plugin, select, NodeResourcesBalancedAllocation {less balanced} PodTopologySpread {spreads worse} TaintToleration {has a taint to avoid} NodeAffinity {less preferred} InterPodAffinity {worse neighbours} ImageLocality {more to pull} other {fewer points}}'
       preempts: preempts {pods}
-      would-preempt: 'would preempt priority {priority, number}'
+      would-preempt: 'would preempt a pod of priority {priority, number}'
+      none-lower: '{reason}, no lower-priority pod to preempt'
     # What a pod asks for.
     rule:
       or: or
@@ -288,7 +289,7 @@ scene:
     tolerated: '{scored} {pod} tolerates the node’s taint.'
     with-filter: '{scored} Filter: {filter}.'
     remaining: '{pod} goes to {node}, {outcome, select, equal {a random pick among} other {the best of}} the nodes left: {filter}.'
-    preempted: '{pod} fit nowhere, so it preempted {victims} on {node}{outcome, select, lowest {, where the victims have the lowest priority} other {: its priority ({priority, number}) is higher}}.'
+    preempted: '{pod} fit nowhere, so it preempted {victims} on {node}{outcome, select, lowest {, the node with the lowest victim priority} other {: its priority ({priority, number}) is higher}}.'
     pinned: '{pod} goes to {node}: the DaemonSet pinned it there.'
   change:
     cordoned: '{node} is cordoned'
@@ -607,11 +608,13 @@ scenes:
       cordoned: '{nodes} {count, plural, one {is} other {are}} cordoned{length, select, long {: the scheduler places no new pods there, but running pods stay} other {}}.'
       uncordoned: '{nodes} {count, plural, one {takes} other {take}} new pods again.{length, select, long { Running pods stay where they are.} other {}}'
       tainted: '{nodes} {count, plural, one {gets} other {get}} the taint {text}{length, select, long {. {effect, select, PreferNoSchedule {New pods avoid it if they can, unless they tolerate it} NoSchedule {New pods must tolerate it, but running pods stay} other {Only pods that tolerate it can run there}}} other {:{effect}}}.'
-      untainted: '{nodes} {count, plural, one {loses} other {lose}} the taint {text}.'
+      untainted: '{nodes} {count, plural, one {loses} other {lose}} the taint {text}.{length, select, long { Running pods stay where they are.} other {}}'
       labelled: '{nodes} {count, plural, one {gets} other {get}} the label {text}.'
       unlabelled: '{nodes} {count, plural, one {loses} other {lose}} the label {text}.{length, select, long { Running pods stay where they are.} other {}}'
       left:
         deleted: '{pods} {count, plural, one {is} other {are}} deleted.'
+        surplus: The {owner} deletes {pods}.
+        unselected: '{owners, plural, one {The DaemonSet no longer selects {nodes}, and deletes} other {The DaemonSets no longer select {nodes}, and delete}} {pods}.'
         drained: The drain evicts {pods}.
         tainted: '{pods} {count, plural, one {doesn’t tolerate it and is} other {don’t tolerate it and are}} evicted.'
         expired: '{pods} {count, plural, one {is} other {are}} evicted after {detail} s.'
@@ -622,7 +625,7 @@ scenes:
         tolerant: '{pods} {count, plural, one {tolerates it and stays} other {tolerate it and stay}}.'
         daemon: '{pods} {count, plural, one {stays: it belongs to a DaemonSet} other {stay: they belong to DaemonSets}}.'
       created: '{owner, select, none {{pods} {count, plural, one {is created, and has} other {are created, and have}} no node yet} other {The {owner} creates {pods}}}.'
-      field: '{count, plural, one {It} other {Each}} {field, select, labels {requires a node with} tolerations {tolerates} priority {has priority} other {requests}} {value}.'
+      field: '{count, plural, one {It} other {Each}} {field, select, labels {requires a node with {value}} tolerations {tolerates {value}} priority {has priority {value, number}} other {requests {value}}}.'
       replaced: '{pods} {count, plural, one {is created as a replacement} other {are created as replacements}}.'
       node-name: '{pods} {count, plural, one {sets nodeName, so it skips} other {set nodeName, so they skip}} the scheduler.'
       gated: '{pods} {count, plural, one {is SchedulingGated: the scheduler ignores it until its} other {are SchedulingGated: the scheduler ignores them until their}} gates are removed.'
@@ -631,10 +634,10 @@ scenes:
       rollout: '{workload} rolls {direction, select, back {back to} other {out a new version,}} v{version}.'
       waiting: '{pods} still {count, plural, one {waits} other {wait}}.'
     decision:
-      pending: '{count, plural, one {{subject} stays} other {{pods} stay}} Pending: {reasons}.'
+      pending: '{count, plural, one {{subject} stays} other {{pods} stay}} Pending: {reasons}{policy, select, Never {, and preemptionPolicy: Never rules out preemption} other {}}.'
       still-pending: The scheduler retries {pods}, but {reasons}.
-      preempts: '{pod} fits nowhere, so it preempts {pods} on {node}: priority {priority} is higher than {lower}.'
-      preempted: '{pod} (priority {priority}) preempted {pods}, so it now fits on {node}, and the scheduler binds it there.'
+      preempts: '{pod} fits nowhere, so it preempts {pods} on {node}: priority {priority, number} is higher than {lower, number}.'
+      preempted: '{pod} (priority {priority, number}) preempted {pods}, so it now fits on {node}, and the scheduler binds it there.'
       retried: '{cause}, so the scheduler retries {pod} and binds it {outcome, select, only {there} equal {to {node}, after a tie} other {to {node}: {reason}}}.'
       daemon: '{subject} goes to {node}: its DaemonSet pinned it there.'
       tolerated: '{subject} tolerates the taint of {node}, so it goes there.'
@@ -643,7 +646,7 @@ scenes:
       scored: '{subject} goes to {node}: {filtered, select, yes {{reasons}, and } other {}}{reason}.'
       tied: '{subject} goes to {node}: {filtered, select, yes {{reasons}, and the scheduler} other {the scheduler}} picks at random among {count, number} equal nodes.'
     earlier:
-      preempted: '{pod} (priority {priority}) preempted {pods}.'
+      preempted: '{pod} (priority {priority, number}) preempted {pods}.'
       retried: '{cause}, so {pod} went to {node}.'
     retry:
       joined: '{node} has joined'
@@ -669,7 +672,7 @@ scenes:
       daemon: pinned by its DaemonSet | DaemonSet pod
       gated: 'SchedulingGated: waits until its gates are removed | SchedulingGated'
       other-scheduler: waits for another scheduler | schedulerName
-      preempts: priority {priority} > {lower} | priority {priority} | higher priority
+      preempts: priority {priority, number} > {lower, number} | priority {priority, number} | higher priority
     # Above a jar.
     node:
       budget: '{up, number} of {total, number} up: the budget holds {pods} | {up, number} of {total, number} up: budget | {up, number} of {total, number} up'

@@ -112,7 +112,8 @@ scene:
       better: '{plugin, select, NodeResourcesBalancedAllocation {mieux équilibré} PodTopologySpread {répartit mieux} TaintToleration {moins de taints} NodeAffinity {préféré} InterPodAffinity {meilleurs voisins} ImageLocality {moins à télécharger} other {plus de points}}'
       worse: '{plugin, select, NodeResourcesBalancedAllocation {moins équilibré} PodTopologySpread {répartit moins bien} TaintToleration {a un taint à éviter} NodeAffinity {moins apprécié} InterPodAffinity {moins bons voisins} ImageLocality {plus à télécharger} other {moins de points}}'
       preempts: préempte {pods}
-      would-preempt: 'évincerait la priorité {priority, number}'
+      would-preempt: 'évincerait un pod de priorité {priority, number}'
+      none-lower: '{reason}, aucun pod moins prioritaire'
     rule:
       or: ou
       needs: exige {what}
@@ -284,7 +285,7 @@ scene:
     tolerated: '{scored} {pod} tolère le taint du nœud.'
     with-filter: '{scored} Filtrage : {filter}.'
     remaining: '{pod} va sur {node}, {outcome, select, equal {tiré au sort parmi les} other {le meilleur des}} nœuds restants : {filter}.'
-    preempted: 'Faute de place, {pod} a préempté {victims} sur {node}{outcome, select, lowest {, où les victimes sont les moins prioritaires} other { : sa priorité ({priority, number}) est plus haute}}.'
+    preempted: 'Faute de place, {pod} a préempté {victims} sur {node}{outcome, select, lowest {, où la priorité évincée est la plus basse} other { : sa priorité ({priority, number}) est plus haute}}.'
     pinned: '{pod} va sur {node} : le DaemonSet l’a lié à ce nœud.'
   change:
     cordoned: '{node} est fermé (cordon)'
@@ -601,11 +602,13 @@ scenes:
       cordoned: '{nodes} {count, plural, one {est fermé} other {sont fermés}}{length, select, long { (cordon) : le scheduler n’y place plus de pod, mais ceux qui y tournent restent} other {}}.'
       uncordoned: '{nodes} {count, plural, one {accepte} other {acceptent}} de nouveau des pods.{length, select, long { Ceux qui tournent restent où ils sont.} other {}}'
       tainted: '{nodes} {count, plural, one {reçoit} other {reçoivent}} le taint {text}{length, select, long {. {effect, select, PreferNoSchedule {Les nouveaux pods l’évitent si possible, sauf s’ils le tolèrent} NoSchedule {Les nouveaux pods doivent le tolérer, mais ceux qui tournent restent} other {Seuls les pods qui le tolèrent peuvent y tourner}}} other {:{effect}}}.'
-      untainted: '{nodes} {count, plural, one {perd} other {perdent}} le taint {text}.'
+      untainted: '{nodes} {count, plural, one {perd} other {perdent}} le taint {text}.{length, select, long { Les pods qui tournent restent où ils sont.} other {}}'
       labelled: '{nodes} {count, plural, one {reçoit} other {reçoivent}} le label {text}.'
       unlabelled: '{nodes} {count, plural, one {perd} other {perdent}} le label {text}.{length, select, long { Les pods qui tournent restent où ils sont.} other {}}'
       left:
         deleted: '{pods} {count, plural, one {est supprimé} other {sont supprimés}}.'
+        surplus: Le {owner} supprime {pods}.
+        unselected: '{owners, plural, one {Le DaemonSet ne cible plus {nodes}, et supprime} other {Les DaemonSets ne ciblent plus {nodes}, et suppriment}} {pods}.'
         drained: Le drain évince {pods}.
         tainted: '{pods} {count, plural, one {est évincé} other {sont évincés}}.'
         expired: '{pods} {count, plural, one {est évincé} other {sont évincés}} après {detail} s.'
@@ -616,7 +619,7 @@ scenes:
         tolerant: '{pods} {count, plural, one {le tolère et reste} other {le tolèrent et restent}}.'
         daemon: '{pods} {count, plural, one {reste : il appartient à un DaemonSet} other {restent : ils appartiennent à des DaemonSets}}.'
       created: '{owner, select, none {{pods} {count, plural, one {est créé, et n’a} other {sont créés, et n’ont}} pas encore de nœud} other {Le {owner} crée {pods}}}.'
-      field: '{count, plural, one {Il} other {Chacun}} {field, select, labels {exige un nœud avec} tolerations {tolère} priority {a la priorité} other {demande}} {value}.'
+      field: '{count, plural, one {Il} other {Chacun}} {field, select, labels {exige un nœud avec {value}} tolerations {tolère {value}} priority {a la priorité {value, number}} other {demande {value}}}.'
       replaced: '{pods} {count, plural, one {est créé} other {sont créés}} en remplacement.'
       node-name: '{pods} {count, plural, one {fixe nodeName, et contourne} other {fixent nodeName, et contournent}} donc le scheduler.'
       gated: '{pods} {count, plural, one {est SchedulingGated : le scheduler l’ignore jusqu’au retrait de ses} other {sont SchedulingGated : le scheduler les ignore jusqu’au retrait de leurs}} gates.'
@@ -625,10 +628,10 @@ scenes:
       rollout: '{workload} {direction, select, back {revient à la} other {passe à une nouvelle version,}} v{version}.'
       waiting: '{pods} {count, plural, one {attend} other {attendent}} toujours.'
     decision:
-      pending: '{count, plural, one {{subject} reste} other {{pods} restent}} Pending : {reasons}.'
+      pending: '{count, plural, one {{subject} reste} other {{pods} restent}} Pending : {reasons}{policy, select, Never {, et la preemptionPolicy (Never) exclut la préemption} other {}}.'
       still-pending: 'Le scheduler réessaie {pods}, en vain : {reasons}.'
-      preempts: '{pod} ne tient nulle part et préempte {pods} sur {node} : la priorité {priority} l’emporte sur {lower}.'
-      preempted: '{pod} (priorité {priority}) a préempté {pods} : il tient maintenant sur {node}, et le scheduler l’y place.'
+      preempts: '{pod} ne tient nulle part et préempte {pods} sur {node} : la priorité {priority, number} l’emporte sur {lower, number}.'
+      preempted: '{pod} (priorité {priority, number}) a préempté {pods} : il tient maintenant sur {node}, et le scheduler l’y place.'
       retried: '{cause} : le scheduler réessaie {pod} et {outcome, select, only {l’y place} equal {le place sur {node}, après une égalité} other {le place sur {node}, car {reason}}}.'
       daemon: '{subject} va sur {node} : son DaemonSet l’y a épinglé.'
       tolerated: '{subject} tolère le taint de {node} : il y est donc placé.'
@@ -637,7 +640,7 @@ scenes:
       scored: '{subject} va sur {node} : {reason}.{filtered, select, yes { Ailleurs : {reasons}.} other {}}'
       tied: '{subject} va sur {node} : tirage au sort parmi {count, number} nœuds à égalité.{filtered, select, yes { Ailleurs : {reasons}.} other {}}'
     earlier:
-      preempted: '{pod} (priorité {priority}) a préempté {pods}.'
+      preempted: '{pod} (priorité {priority, number}) a préempté {pods}.'
       retried: '{cause} : {pod} est sur {node}.'
     retry:
       joined: '{node} a rejoint le cluster'
@@ -662,7 +665,7 @@ scenes:
       daemon: épinglé par son DaemonSet | pod de DaemonSet
       gated: 'SchedulingGated : attend le retrait de ses gates | SchedulingGated'
       other-scheduler: attend un autre scheduler | schedulerName
-      preempts: priorité {priority} > {lower} | priorité {priority} | prioritaire
+      preempts: priorité {priority, number} > {lower, number} | priorité {priority, number} | prioritaire
     node:
       budget: '{up, plural, one {# prêt} other {# prêts}} sur {total, number} : le budget retient {pods} | {up, plural, one {# prêt} other {# prêts}} sur {total, number} : budget | {up, plural, one {# prêt} other {# prêts}} sur {total, number}'
       stuck: '{pods} : {reason} | {reason}'

@@ -105,7 +105,8 @@ function describePreemption(
   const priority = getVictimPriority(node)
   if (priority !== undefined) return { kind: 'failed', texts: [t('jar.would-preempt', { priority }), ...rejection] }
 
-  const explained = hasNoLowerPriority(chart, node) ? rejection.map(reason => `${reason}, ${t('none-lower')}`) : []
+  const explain = (reason: string) => [t('jar.none-lower', { reason }), `${reason}, ${t('none-lower')}`]
+  const explained = hasNoLowerPriority(chart, node) ? rejection.flatMap(explain) : []
   return { kind: 'failed', texts: [...explained, ...rejection] }
 }
 

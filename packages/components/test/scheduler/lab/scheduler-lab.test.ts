@@ -50,7 +50,7 @@ const OUTCOMES: Record<keyof typeof LABS, [caption: string, shown: Record<string
     'web-6 stays Pending: 3 nodes would exceed maxSkew 1 per zone; node-4 is cordoned.',
     { 'node-3/labels': 'zone=b', 'node-3/verdict': '2 > 1' },
   ],
-  preemption: ['api (priority 1000) preempted batch-1, so it now fits on node-1', { 'tray/note': '2 CPUs' }],
+  preemption: ['api (priority 1,000) preempted batch-1, so it now fits on node-1', { 'tray/note': '2 CPUs' }],
   imperative: ['shop-2 goes to node-4: gpu-1 is tainted', { 'gpu-1/lid': 'gpu' }],
   statefulSet: [
     'The new db-0 goes to node-2: node-3 is cordoned',
@@ -161,8 +161,41 @@ it('recalls a preemption when the last decision is about a victim’s replacemen
   })
 
   expect(captions.at(-1)).toMatch(
-    /^api \(priority 1000\) preempted filler-\d and filler-\d\. filler-5 and filler-6 stay .* lacks CPU\.$/,
+    /^api \(priority 1,000\) preempted filler-\d and filler-\d\. filler-5 and filler-6 stay .* lacks CPU\.$/,
   )
+})
+
+it('names the controller that deletes a pod, unless the command does', async () => {
+  const { captions } = await playLab({
+    nodes: createNodes({ labels: { disk: 'ssd' } }, {}),
+    pods: [
+      createWorkload('DaemonSet', 'logs', undefined, 0, { nodeSelector: { disk: 'ssd' } }),
+      createWorkload('StatefulSet', 'db', 2, 0),
+    ],
+    commands: ['kubectl label node node-1 disk-', 'kubectl scale sts db --replicas=1', 'kubectl delete sts db'],
+  })
+
+  expect(captions.slice(-3)).toEqual([
+    'node-1 loses the label disk. The DaemonSet no longer selects node-1, and deletes logs-1.',
+    'The StatefulSet deletes db-1.',
+    'db-0 is deleted.',
+  ])
+})
+
+it('says that evicted pods don’t return when the taint is removed', async () => {
+  const commands = [...LABS.noExecute.commands, 'kubectl taint nodes node-1 outage-']
+  const { captions, drawings } = await playLab({ ...LABS.noExecute, commands })
+
+  expect(captions.at(-1)).toContain('Running pods stay where they are.')
+  expect(readParts(drawings.at(-1)!, 'pod/')).toContain('evicted')
+})
+
+it('says that a Pending pod may not preempt', async () => {
+  const manifest = `${PRIORITY_CLASS}preemptionPolicy: Never\n---\n${createPod('api', 1, { priorityClassName: 'high' })}`
+  const { captions } = await playLab({ ...LABS.preemption, files: { 'api.yaml': manifest } })
+
+  expect(captions.at(-2)).toContain('It has priority 1,000.')
+  expect(captions.at(-1)).toContain('preemptionPolicy: Never rules out preemption')
 })
 
 it('recalls a new node when a further replica still waits', async () => {

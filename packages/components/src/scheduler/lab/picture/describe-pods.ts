@@ -16,6 +16,7 @@ const STATES = { pending: 'trial', bound: 'bound', terminating: 'leaving', gone:
 const NAME_LENGTHS = { hexagon: [16], block: [16, 12, 9, 7] }
 /** Among this many jars, a hexagon has room for only the start of a long name. */
 const NARROW = { minNodes: 4, stemLength: 6 }
+const EVICTIONS: readonly LabPod['departure'][] = ['drained', 'tainted', 'expired']
 const RE_ORDINAL = /(?:-\d+|…\w+)$/
 
 export function isSubject({ name, departure }: LabPod, { decision }: LabChart): boolean {
@@ -55,10 +56,12 @@ export function createPodDescriber({ canvas, charts }: LabContext): DescribePods
     const hasAmount = amount > 0 && unit !== 'pods' && state === 'bound'
     const label = (text: string) => (pods.length > 1 ? `${text.replace(RE_ORDINAL, '')} ×${pods.length}` : text)
     const texts = [name, dropHash(name), ...shortNames.map(list => list[names.indexOf(dropHash(name))]!)].map(label)
+    const labels = [...new Set(texts)].map(text => (version ? `${text} v${version}` : text))
+    const isEvicted = state === 'gone' && pods.every(({ departure }) => EVICTIONS.includes(departure))
 
     return {
       id: pods.length > 1 ? `${id}/group` : id,
-      texts: [...new Set(texts)].map(text => (version ? `${text} v${version}` : text)),
+      texts: isEvicted ? [canvas.t('evicted', { pods: labels[0]!, count: pods.length }), ...labels] : labels,
       state: STATES[state],
       amount,
       amountText: hasAmount ? formatAmount(canvas.t, unit, amount) : undefined,

@@ -13,6 +13,8 @@ import { createPhrase, describePods, joinSentences, listNames } from './phrases.
 
 /** More don't fit in a caption. */
 const MAX_SENTENCES = 3
+/** These delete no pod themselves. */
+const UPDATE_VERBS = ['scale', 'label', 'apply']
 
 function explainNodes(changes: readonly NodeChange[], isAlone: boolean): Phrase {
   const [{ kind, text = '', effect = '' }] = changes as [NodeChange]
@@ -22,10 +24,30 @@ function explainNodes(changes: readonly NodeChange[], isAlone: boolean): Phrase 
   return createPhrase(`change.${kind}`, { ...params, length: isAlone ? 'long' : 'short' })
 }
 
+/** Names the controller, if the command has only changed what that one wants. */
+function explainDeletion({ command, rollout, before, after }: PlannedChange, pods: readonly Departure[]): Phrase {
+  const params = describePods(pods)
+  const controllers = pods.map(({ pod }) => findController(pod))
+  const owner = controllers[0]?.kind
+  const isUpdate = rollout || UPDATE_VERBS.includes(command?.verb ?? '')
+  if (!isUpdate || !owner || controllers.some(controller => controller?.kind !== owner))
+    return createPhrase('change.left.deleted', params)
+
+  const nodes = [...new Set(pods.map(({ nodeName }) => nodeName ?? ''))]
+  const changed = compareNodes(before.nodes, after.nodes).map(({ node }) => node)
+  if (owner !== 'DaemonSet' || !nodes.every(node => changed.includes(node)))
+    return createPhrase('change.left.surplus', { ...params, owner })
+
+  const owners = new Set(controllers.map(controller => controller?.uid)).size
+  return createPhrase('change.left.unselected', { ...params, owners, nodes: listNames(nodes, 'nodes') })
+}
+
 /** One sentence for each cause. */
-function explainDepartures(departures: readonly Departure[]): Phrase[] {
+function explainDepartures(change: PlannedChange, departures: readonly Departure[]): Phrase[] {
   return [...new Set(departures.map(({ cause }) => cause))].map(cause => {
     const pods = departures.filter(departure => departure.cause === cause)
+    if (cause === 'deleted') return explainDeletion(change, pods)
+
     const { detail, nodeName: node = '' } = pods[0]!
     return createPhrase(`change.left.${cause}`, { ...describePods(pods), detail, node })
   })
@@ -47,11 +69,11 @@ function explainRollout({ rollout }: PlannedChange): Phrase[] {
 }
 
 /** The field that the author most likely wants to teach. A DaemonSet's pods get rules that the author didn't write. */
-function findMainField(pod: SchedulingChart['pod'], owner?: string): { field: string; value: string } | undefined {
+function findMainField(pod: SchedulingChart['pod'], owner?: string): Phrase['params'] {
   const written = {
     labels: findOnlyLabelRule(pod),
     tolerations: pod.tolerations?.length === 1 ? pod.tolerations[0]!.replace(' Exists', '') : undefined,
-    priority: pod.priority ? String(pod.priority) : undefined,
+    priority: pod.priority,
   }
   const fields = { ...(owner !== 'DaemonSet' && written), requests: pod.requests }
 
@@ -94,7 +116,7 @@ export function explainChange(change: PlannedChange, pods: PodChanges): Text {
     ...explainPodLabels(change),
     ...explainGates(pods),
     ...explainRollout(change),
-    ...explainDepartures(departures),
+    ...explainDepartures(change, departures),
     ...(change.refused?.length ? explainObstacles(change) : []),
     ...explainStaying(pods),
     ...explainCreated(change, pods),

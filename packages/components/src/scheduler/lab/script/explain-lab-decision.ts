@@ -8,7 +8,13 @@ import { explainRejections } from '../../script/explain-rejections.ts'
 import { describeWin } from '../../script/explain-win.ts'
 import { dropHash } from '../../script/label-pods.ts'
 import { FILTER_ORDER, findRejectionCause, getUncutName, NODE_UNSCHEDULABLE } from '../../script/scheduler-filters.ts'
-import { getChosenNode, listFeasibleNodes, NODE_AFFINITY, TAINT_TOLERATION } from '../../script/scheduler-plugins.ts'
+import {
+  getChosenNode,
+  listFeasibleNodes,
+  NODE_AFFINITY,
+  RESOURCES_FIT,
+  TAINT_TOLERATION,
+} from '../../script/scheduler-plugins.ts'
 import { compareNodes } from './compare-nodes.ts'
 import { findPod } from './list-pod-changes.ts'
 import { findController, sortByName } from './name-pods.ts'
@@ -61,7 +67,12 @@ function explainPending(decision: LabDecision): Caption {
     ? createPhrase('outcome.no-label', { label })
     : explainRejections(chart, MAX_PENDING_REASONS).reasons
   const pods = describePods(sortByName([decision.attempt.subject, ...decision.alike]))
-  return { caption: decision.previous ? 'still-pending' : 'pending', params: { ...pods, reasons } }
+
+  const { priority = 0, preemptionPolicy = '' } = decision.attempt.subject.pod.spec
+  const isFull = chart.nodes.every(({ rejection }) => rejection?.plugin === RESOURCES_FIT)
+  const outranks = decision.attempt.pods.some(({ nodeName, pod }) => nodeName && (pod.spec.priority ?? 0) < priority)
+  const policy = isFull && outranks ? preemptionPolicy : ''
+  return { caption: decision.previous ? 'still-pending' : 'pending', params: { ...pods, reasons, policy } }
 }
 
 /** Keeps only the node that passed the most filters, since the rule that rejected it is what holds the pod back. */

@@ -36,6 +36,8 @@ const PORTRAIT = {
   cardRows: 4,
   labelLines: 3,
   maxHeight: 500,
+  /** Below it, a phone would scale the text under 11 px. */
+  maxBottom: 698,
   rowHeight: 300,
   tableHeight: 340,
 }
@@ -85,9 +87,13 @@ function layOutLandscape({ t, width }: ChartCanvas, charts: SchedulingChart[], c
 
 function layOutPortrait({ t, width }: ChartCanvas, charts: SchedulingChart[], card: Box, hasTable: boolean): Areas {
   const rowCount = Math.ceil(listDrawnNodes(charts[0]!).length / PORTRAIT.maxColumns)
-  const height = Math.min(rowCount * PORTRAIT.rowHeight, hasTable ? PORTRAIT.tableHeight : PORTRAIT.maxHeight)
-  const jars = createBox(0, card.y + card.h + GAP, width, height)
-  const notes = createBox(0, jars.y + jars.h, width, Math.max(...charts.map(chart => measureNotes(t, chart, width))))
+  const top = card.y + card.h + GAP
+  const notesHeight = Math.max(...charts.map(chart => measureNotes(t, chart, width)))
+  const available = Math.min(PORTRAIT.maxHeight, PORTRAIT.maxBottom - top - notesHeight)
+
+  const height = Math.min(rowCount * PORTRAIT.rowHeight, hasTable ? PORTRAIT.tableHeight : available)
+  const jars = createBox(0, top, width, height)
+  const notes = createBox(0, top + height, width, notesHeight)
 
   return { stages: createBox(0, 0, width, STAGES.height), card, jars, notes }
 }

@@ -156,6 +156,9 @@ export function drawArrows(context: ArrowContext): void {
 
   for (const beat of beats) {
     const card = cards.find(item => item.card === beat.card)
+    // A phone has no room for this beat's card.
+    if (beat.card && !card) continue
+
     const writes = card ? routeWrite(context, card) : []
     const events = beat.times.send ? routeEvents(context, beat, card) : []
     const [lastStart, lastDuration] = Object.values(beat.times).at(-1) ?? [0, 0]

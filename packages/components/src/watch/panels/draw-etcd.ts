@@ -1,7 +1,7 @@
 /** etcd's column of cards. Lengths are in px. */
 import type { ChartCanvas } from '#scenes/charts'
 import type { Box, Motion, Shape } from '#scenes/shapes'
-import type { Card, PanelsChart } from './layout.ts'
+import type { Card } from './layout.ts'
 import { sum } from '#compiler/sum'
 import { createBox, createLabel, fillBox, measureLabel } from '#scenes/charts'
 import { createSymbol, getColour, ink, paper, raised, red, soft } from '#scenes/shapes'
@@ -61,14 +61,25 @@ function measureHeight(card: Card, lines: readonly number[]): number {
   return measureCard(sum(lines) + Number(card.writer !== undefined))
 }
 
-export function measureCardsHeight(chart: PanelsChart, width: number): number {
-  return TITLE_HEIGHT + GAP + sum(chart.cards.map(card => measureHeight(card, listLines(card, width))))
+export function measureCardsHeight(cards: readonly Card[], width: number): number {
+  return TITLE_HEIGHT + GAP + sum(cards.map(card => measureHeight(card, listLines(card, width))))
+}
+
+/** The first card is usually the command's own write. */
+export const isRequiredCard = ({ isHighlighted }: Card, index: number): boolean => index === 0 || Boolean(isHighlighted)
+
+/** The script fills a slide's column, and a phone can have less room. Earlier cards give way first. */
+export function selectFittingCards(cards: readonly Card[], etcd: Box): readonly Card[] {
+  const omitted = cards.findIndex((card, index) => !isRequiredCard(card, index))
+  if (omitted < 0 || measureCardsHeight(cards, etcd.w) <= etcd.h) return cards
+
+  return selectFittingCards(cards.toSpliced(omitted, 1), etcd)
 }
 
 /** If the texts wrap more than the script has expected, those of earlier cards are shortened first. */
-export function layOutCards(chart: PanelsChart, etcd: Box): CardLayout[] {
-  const cards = chart.cards.map(card => ({ card, lines: listLines(card, etcd.w) }))
-  let excess = measureCardsHeight(chart, etcd.w) - etcd.h
+export function layOutCards(shown: readonly Card[], etcd: Box): CardLayout[] {
+  const cards = shown.map(card => ({ card, lines: listLines(card, etcd.w) }))
+  let excess = measureCardsHeight(shown, etcd.w) - etcd.h
 
   for (const { lines } of cards.toSorted((a, b) => Number(!b.card.isHighlighted) - Number(!a.card.isHighlighted))) {
     while (excess > 0 && Math.max(...lines) > 1) {

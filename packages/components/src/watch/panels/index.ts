@@ -8,7 +8,7 @@ import { centreLabel, createLabel, fadeIn, fillBox, LEAD, morph } from '#scenes/
 import { apiServerFill, createCross, getColour, ink, paper, splitInTwoLines } from '#scenes/shapes'
 import { drawFittedText, MIN_SIZE } from '../picture/text.ts'
 import { API_TITLE_HEIGHT, drawArrows } from './draw-arrows.ts'
-import { drawEtcd, formatRevisions, layOutCards } from './draw-etcd.ts'
+import { drawEtcd, formatRevisions, layOutCards, selectFittingCards } from './draw-etcd.ts'
 import { drawPanel, layOutRows } from './draw-panel.ts'
 import { drawWindow } from './draw-window.ts'
 import { layOutPanels } from './layout.ts'
@@ -66,7 +66,7 @@ export function drawWatchPanels(canvas: ChartCanvas, chart: PanelsChart, frames:
   layouts.set(frames, layout)
 
   const beats = planBeats(chart)
-  const cards = layOutCards(chart, layout.etcd)
+  const cards = layOutCards(canvas.isPortrait ? selectFittingCards(chart.cards, layout.etcd) : chart.cards, layout.etcd)
   const animateArrival = (row: Row) => fadeIn(...findBeat(beats, row).times.receive!)
 
   const command = { text: `$ ${chart.command}`, style: { mono: true, fill: ink } }

@@ -7,7 +7,7 @@ import { sum } from '#compiler/sum'
 import { createBox } from '#scenes/charts'
 import { VIEW_SIZE } from '#scenes/size'
 import { countLines as countTextLines } from '../picture/text.ts'
-import { measureCardsHeight, measureCardWidth } from './draw-etcd.ts'
+import { isRequiredCard, measureCardsHeight, measureCardWidth } from './draw-etcd.ts'
 import {
   BANNER_HEIGHT,
   GAP,
@@ -43,7 +43,8 @@ export interface PanelsLayout {
 
 const ETCD_WIDTH = { min: 205, preferred: 250, max: 310 }
 const API = { w: 76, absentWidth: 30, gap: 10 }
-const PHONE = { gutter: 24, apiHeight: 30, gap: 16, lineHeight: 26, bannerLines: 3 }
+/** Beyond `maxHeight`, a phone would scale the text under 11 px. */
+const PHONE = { gutter: 24, apiHeight: 26, gap: 10, lineHeight: MIN_ROW_HEIGHT, bannerLines: 3, maxHeight: 698 }
 const MAX_ROW_HEIGHT = 34
 /** A panel with taller lines has larger type. */
 const LARGE_ROW_HEIGHT = 25
@@ -105,40 +106,55 @@ function layOutSlide(charts: readonly PanelsChart[]): PanelsLayout {
   }
 }
 
+/** The watches go below the name if both don't fit beside a short count of folded rows. */
+function countPhoneTitleLines({ name, watches }: Panel, width: number): number {
+  const fitsOneLine = countTextLines(`${name} … 10 ${watches}`, width, { weight: 700 }) === 1
+  return fitsOneLine ? 1 : 1 + countTextLines(watches, width)
+}
+
+/** The cards get the height that the panels leave, but at least what the required ones need. */
+function measurePhoneEtcd(charts: readonly PanelsChart[], width: number, available: number): number {
+  const all = charts.map(({ cards }) => measureCardsHeight(cards, width))
+  const required = charts.map(({ cards }) => measureCardsHeight(cards.filter(isRequiredCard), width))
+
+  return Math.max(...required, Math.min(Math.max(...all), available))
+}
+
 function layOutPhone(charts: readonly PanelsChart[], width: number): PanelsLayout {
   const { gutter, gap, lineHeight } = PHONE
   const { banner, apiServer, panels } = charts[0]!
   const commands = charts.map(({ command }) => command)
   const top = measureCommands(commands, width)
   const innerWidth = width - 2 * gutter
-
-  const etcd = createBox(
-    gutter,
-    top,
-    innerWidth,
-    Math.max(...charts.map(chart => measureCardsHeight(chart, innerWidth))),
-  )
-  const api = createBox(MARGIN, etcd.y + etcd.h + gap, width - 2 * MARGIN, apiServer ? PHONE.apiHeight : 0)
-
   const style = chooseStyle(listAllVersions(charts), innerWidth)
 
-  let y = api.y + (apiServer ? api.h + gap : 0)
-  const layouts = panels.map((_, index) => {
+  const sizes = panels.map((panel, index) => {
     const versions = listVersions(charts, index)
     const table = layOutTable(versions, innerWidth, style, true)
-    const lines = Math.max(...versions.map(panel => countPhoneLines(panel, table)))
-    const titleHeight = measureTitle(1 + countTextLines(panels[index]!.watches, innerWidth - 2 * INDENT))
-    const box = createBox(gutter, y, innerWidth, titleHeight + 2 * PANEL_PADDING + lines * lineHeight)
+    const lines = Math.max(...versions.map(version => countPhoneLines(version, table)))
+    const titleHeight = measureTitle(countPhoneTitleLines(panel, innerWidth - 2 * INDENT))
 
-    y += box.h + 2 * GAP
+    return { table, titleHeight, height: titleHeight + 2 * PANEL_PADDING + lines * lineHeight }
+  })
+
+  const apiSpace = apiServer ? PHONE.apiHeight + 2 * gap : gap
+  const bannerHeight = banner ? PHONE.bannerLines * MIN_ROW_HEIGHT : 0
+  const available = PHONE.maxHeight - top - apiSpace - bannerHeight - sum(sizes.map(({ height }) => height + GAP))
+  const etcd = createBox(gutter, top, innerWidth, measurePhoneEtcd(charts, innerWidth, available))
+
+  let y = etcd.y + etcd.h + apiSpace
+  const layouts = sizes.map(({ table, titleHeight, height }) => {
+    const box = createBox(gutter, y, innerWidth, height)
+
+    y += height + GAP
     return { box, titleHeight, lineHeight, table }
   })
 
   return {
     command: createBox(0, 0, width, top - GAP),
-    banner: createBox(MARGIN, y, width - 2 * MARGIN, banner ? PHONE.bannerLines * MIN_ROW_HEIGHT : 0),
+    banner: createBox(MARGIN, y, width - 2 * MARGIN, bannerHeight),
     etcd,
-    api,
+    api: createBox(MARGIN, etcd.y + etcd.h + gap, width - 2 * MARGIN, apiServer ? PHONE.apiHeight : 0),
     panels: layouts,
   }
 }

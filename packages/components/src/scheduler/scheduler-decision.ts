@@ -7,6 +7,7 @@ import { readSchedulingInput } from './input/scheduling-input.ts'
 import { explainFirstPod, explainFurtherReplicas } from './script/explain-decision.ts'
 import { getCaptionName } from './script/label-pods.ts'
 import { recordScheduling } from './script/record-scheduling.ts'
+import { getCurrentStage } from './script/scheduler-plugins.ts'
 import { addThirdReplica, isTalkInput, tellTalkStory } from './script/talk-story.ts'
 
 const INTER_POD_FILTERS = ['InterPodAffinity', 'PodTopologySpread']
@@ -67,11 +68,15 @@ export default defineScene<SchedulingInput>({
 
     for (const step of steps) {
       const { caption, params, chart, snapshot } = step
+      // The picture has an arrow only for the binding.
+      const messages = snapshot.messages?.filter(({ kind }) => kind === 'writes' && getCurrentStage(chart) === 'bind')
+
       show(
         caption,
         { pod: getCaptionName(chart.pod.name), detail: isBrief ? 'brief' : 'points', ...params },
         {
           ...snapshot,
+          messages,
           actors: [{ id: 'kube-scheduler', state: 'works' }],
           nodes: chart.nodes.map(({ name, cpu }) => ({ id: name, capacity: { cpu } })),
           chart,

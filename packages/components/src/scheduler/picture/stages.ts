@@ -6,19 +6,12 @@ import type { Box } from '#scenes/shapes'
 import { centreLabel, createBox, drawArrow, wipe } from '#scenes/charts'
 import { createPath, getColour } from '#scenes/shapes'
 import { isAdmission } from '../script/scheduler-filters.ts'
+import { getCurrentStage } from '../script/scheduler-plugins.ts'
 import { ACCENT } from './theme.ts'
 import { getWriteTime } from './timing.ts'
 
 const CHEVRON = { tip: 13, overlap: 9, padding: 10 }
 const ARROW = { shaftWidth: 5, headLength: 14, headHalfWidth: 9 }
-
-/** A further replica goes through the stages in one step, which ends with the last one that it reaches. */
-function getCurrentStage({ stage, chosen, laterPods }: SchedulingChart): string {
-  if (laterPods) return 'score'
-  if (stage === 'next') return chosen ? 'bind' : 'filter'
-  if (stage === 'required' || stage === 'unschedulable') return 'filter'
-  return stage === 'preferred' || stage === 'total' ? 'score' : stage
-}
 
 function getChevronPathData({ x, y, w, h }: Box, hasNotch: boolean): string {
   const { tip } = CHEVRON

@@ -145,3 +145,15 @@ export function hasLowestVictims({ nodes, chosen }: Omit<SchedulingChart, 'stage
   const others = nodes.filter(node => node.name !== chosen).flatMap(node => getVictimPriority(node) ?? [])
   return own !== undefined && others.length > 0 && others.every(priority => priority > own)
 }
+
+/** A further replica goes through the stages in one step, which ends with the last one that it reaches. */
+export function getCurrentStage({
+  stage,
+  chosen,
+  laterPods,
+}: Pick<SchedulingChart, 'stage' | 'chosen' | 'laterPods'>): string {
+  if (laterPods) return 'score'
+  if (stage === 'next') return chosen ? 'bind' : 'filter'
+  if (stage === 'required' || stage === 'unschedulable') return 'filter'
+  return stage === 'preferred' || stage === 'total' ? 'score' : stage
+}

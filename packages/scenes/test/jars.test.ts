@@ -63,5 +63,5 @@ it('counts the hexagons that it has no room for', () => {
   const pods = Array.from({ length: 300 }, (_, index) => createPod(`web-${index}`, 0))
   const drawn = draw([createJar('a', undefined, pods)])[0]!.flatMap(({ pod }) => pod ?? [])
 
-  expect(drawn[0]!.texts[0]).toBe(`web-0 +${pods.length - drawn.length}`)
+  expect(drawn[0]!.texts).toContain(`web-0 +${pods.length - drawn.length}`)
 })

@@ -33,7 +33,7 @@ const LENGTHS: readonly [key: RegExp, length: number][] = [
   ],
   [/\.(?:received|offline|scaled|started)$|outcomes\.status$/, 17],
   [
-    /\.(?:completions|endpoints|kept|pods|readiness|rollout|unwatched|unready|hastened|converted|other-namespace|caught-up)$/,
+    /\.(?:completions|endpoints|kept|pods|readiness|rollout|unwatched|unready|hastened|converted|other-namespace|caught-up)$|writes\.status$/,
     35,
   ],
   [

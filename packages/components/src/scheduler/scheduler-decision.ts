@@ -68,15 +68,11 @@ export default defineScene<SchedulingInput>({
 
     for (const step of steps) {
       const { caption, params, chart, snapshot } = step
-      // The picture has an arrow only for the binding.
-      const messages = snapshot.messages?.filter(({ kind }) => kind === 'writes' && getCurrentStage(chart) === 'bind')
-
       show(
         caption,
         { pod: getCaptionName(chart.pod.name), detail: isBrief ? 'brief' : 'points', ...params },
         {
-          ...snapshot,
-          messages,
+          ...(getCurrentStage(chart) === 'bind' ? snapshot : omitMessages(snapshot)),
           actors: [{ id: 'kube-scheduler', state: 'works' }],
           nodes: chart.nodes.map(({ name, cpu }) => ({ id: name, capacity: { cpu } })),
           chart,
@@ -86,6 +82,11 @@ export default defineScene<SchedulingInput>({
     }
   },
 })
+
+/** The picture has an arrow only for the binding, so other steps have no message and no writer. */
+function omitMessages(snapshot: Step['snapshot']): Step['snapshot'] {
+  return { ...snapshot, messages: [], cards: snapshot.cards?.map(card => ({ ...card, by: undefined })) }
+}
 
 /** The short form has a second replica only to show how the first one changed the totals, or keeps it off a node. */
 function selectReplicas(replicas: RecordedPod[], firstSteps: readonly Step[], isShortForm: boolean): RecordedPod[] {

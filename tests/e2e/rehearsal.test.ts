@@ -148,7 +148,7 @@ function rehearse(): void {
     await expectBlack(false)
 
     await presenter.keyboard.press('Enter')
-    await expectText(findCaption(audience), 'metadata.labels.app')
+    await expectText(findCaption(audience), 'removes the label app from pod B')
     for (const page of [presenter, audience]) await expect.poll(() => findField(page).inputValue()).toBe('')
     await findButton(presenter, 'Next step').click()
     await expectText(findCaption(audience), 'ReplicaSet controller')

@@ -222,7 +222,7 @@ scene:
     first-pod: it is the first
     nearby: '{kind, select, hostPort {used by {pods}} refusal {refused by {pods}} other {{pods} {count, plural, one {is} other {are}} {domain, select, node {here} other {in {domain}}}}}'
     none-lower: no lower priority
-    no-use: wouldn’t help
+    no-use: no use
     lowest: '{value, number}, the lowest'
     domain: '{name}: {count, number} {selector}{count, plural, one {pod} other {pods}}'
     bound-domain: '{name} had {count, number} {selector}{count, plural, one {pod} other {pods}}'

@@ -108,7 +108,7 @@ function checkPreemptionCells({ record }: DrawnStep, { name }: NodeVerdict, cell
   const victims = record.runningPods.filter(({ pod }) => keys.includes(`default/${pod.metadata.name}`))
   const read = (row: string) => cells.find(cell => cell.row === row)?.text
 
-  expect(read('victims')).toMatch(victims.length > 0 ? victims[0]!.name.slice(0, 3) : /^(?:no|wouldn’t)/)
+  expect(read('victims')).toMatch(victims.length > 0 ? victims[0]!.name.slice(0, 3) : /^no/)
   expect(Number.parseInt(read('priority') ?? '-1')).toBe(
     Math.max(-1, ...victims.map(({ pod }) => pod.spec.priority ?? 0)),
   )

@@ -65,7 +65,7 @@ function towersOverNeighbours(chart: SchedulingChart, node: CandidateNode): bool
   return node === middle && [left, right].every(other => other && 2 * other.cpu <= node.cpu)
 }
 
-/** A scene that goes on to place several replicas at once is told one idea at a time, so its binding repeats no score. */
+/** A scene that goes on to place several replicas at once shows one idea at a time, so its binding repeats no score. */
 function simplifyJar(t: Translate, chart: SchedulingChart, node: CandidateNode, jar: Jar): Jar {
   if (FILTER_STAGES.includes(chart.stage)) return jar
   if (!node.score) return { ...jar, verdict: muteRejection(jar.verdict) }

@@ -110,7 +110,7 @@ export function findDecidingAdvantage(chart: Omit<SchedulingChart, 'stage'>): Ad
   const overEarlierWinners = advantages.filter(({ rival }) => countReplicas(rival) > countReplicas(winner))
   const candidates = overEarlierWinners.length > 0 ? overEarlierWinners : advantages
 
-  // An affinity without which the node wouldn't win alone says more than the room that it has.
+  // An affinity without which the node wouldn't win alone says more than its free resources.
   const affinities = candidates.filter(({ plugin, rivalLead }) => AFFINITIES.includes(plugin) && rivalLead >= 0)
   const relevant = candidates[0]?.plugin === RESOURCES_FIT && affinities.length > 0 ? affinities : candidates
 

@@ -36,9 +36,9 @@ export function tellTalkStory(steps: Step[], third: RecordedPod | undefined): St
 
   const { nodes } = steps[0]!.chart
   const story = { story: 'talk', feasible: listFeasibleNodes(nodes).length, nodes: nodes.length, third: third.name }
-  const told = steps.map(step => ({ ...step, params: { ...step.params, ...story } }))
+  const talkSteps = steps.map(step => ({ ...step, params: { ...step.params, ...story } }))
 
-  const last = told.at(-1)!
+  const last = talkSteps.at(-1)!
   const chart = { ...last.chart, laterPods: [{ name: third.name, node: third.nodeName! }] }
-  return [...told.slice(0, -1), { ...last, chart, snapshot: third.written }]
+  return [...talkSteps.slice(0, -1), { ...last, chart, snapshot: third.written }]
 }

@@ -86,12 +86,12 @@ export function explainChanges(context: StepContext, histories: readonly ObjectH
   const compared = explainAlike(context.printer, ordinary, compareObject)
 
   // A selector's event doesn't say that its object is new.
-  const isTold = (history: ObjectHistory) => {
+  const isExplained = (history: ObjectHistory) => {
     const finding = special.get(history)
     if (finding) return history.before !== undefined || !finding.isConversion
     return compared.some(({ group }) => group.includes(history))
   }
-  const others = changed.filter(history => !isTold(history))
+  const others = changed.filter(history => !isExplained(history))
 
   const findings: Finding[] = [
     ...[...special.values()].flatMap(finding => finding ?? []),

@@ -82,7 +82,7 @@ function explainCatchUp({ input, printer }: StepContext): Phrase[] {
   return names.length > 0 ? [createOutcome('caught-up', nameWatchers([...new Set(names)]))] : []
 }
 
-/** A command's only revision is told by its events, unless it is just MODIFIED for all. */
+/** A command's only revision is described by its events, unless it is just MODIFIED for all. */
 function explainSoleRevision(context: StepContext, revisions: readonly Revision[]): Finding[] {
   const phrases = revisions.length === 1 ? explainWatchers(context, revisions, false) : []
   if (phrases.every(({ key }) => key === 'reasons.modified')) return []
@@ -135,7 +135,7 @@ export function explainOutcome(context: StepContext): Outcome | undefined {
     ...explainAlike(printer, siblings, describeConstancy).map(({ phrase }) => phrase),
   ]).slice(0, MAX_SENTENCES)
 
-  // Changes are told in their order, unless one has a rank of its own. The last command's first gets the highlight.
+  // Changes are listed in their order, unless one has a rank of its own. The last command's first gets the highlight.
   const findings = [...main, ...otherFindings]
     .filter(({ phrase }) => sentences.includes(phrase))
     .sort((a, b) => getRank(a) - getRank(b) || a.start - b.start)

@@ -20,7 +20,7 @@ export const PRIORITY = {
 
 interface Foldable {
   priority: number
-  /** In any unit, as are the room and the size of a fold. */
+  /** In any unit, as are `room` and `foldSize`. */
   size: number
 }
 

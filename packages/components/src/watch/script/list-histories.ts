@@ -23,7 +23,7 @@ export interface ObjectHistory {
   received: readonly Revision[]
   /** Those of the panels that watch its kind. */
   columns: readonly ObjectColumn[]
-  /** The histories of one group are told together. */
+  /** The histories of one group are described together. */
   group: string
 }
 
@@ -38,7 +38,7 @@ export function listLastWrites(recording: readonly RecordedWrite[]): readonly Re
 }
 
 /**
- * If the last command works on what an earlier one has created, its own effects are told apart. Otherwise, a pod that
+ * If the last command works on what an earlier one has created, its own effects are described separately. Otherwise, a pod that
  * it replaces would be in neither state.
  */
 export function listHistories(printer: ObjectPrinter): ObjectHistory[] {

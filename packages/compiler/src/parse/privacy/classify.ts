@@ -7,6 +7,7 @@ import type { BodyContext } from '../context.ts'
 import type { ClassifyOptions, Findings, PrivacyContext } from './context.ts'
 import { SENTINEL_RANGE } from '../../model/sentinel-characters.ts'
 import { rewriteBlocks } from '../dialects/apply-dialect-rules.ts'
+import { RE_LINE_CONTENT } from '../scanner/spans.ts'
 import { extractSpeakerNotes } from '../speaker-notes/extract-notes.ts'
 import { markDeckComments } from './comments-as-speaker-notes.ts'
 import { removeHiddenLines } from './hidden-lines-in-other-formats.ts'
@@ -83,7 +84,7 @@ function separateSpeakerNotes(text: string, { isNote, findings }: PrivacyContext
 function createRemovedLineTest(before: string, after: string): (line: number) => boolean {
   const beforeLines = before.split('\n')
   const afterLines = after.split('\n')
-  return line => /[^\s>]/.test(beforeLines[line] ?? '') && !/[^\s>]/.test(afterLines[line] ?? '')
+  return line => RE_LINE_CONTENT.test(beforeLines[line] ?? '') && !RE_LINE_CONTENT.test(afterLines[line] ?? '')
 }
 
 /** Dialects mark includes and tabs with comments. Inside another comment, one would end it and publish the rest. */
@@ -91,9 +92,10 @@ export function restoreCommentLines(rewritten: string, { classified }: BodyConte
   const { text, commentLines } = classified
   if (commentLines.size === 0) return rewritten
 
-  const lines = text.split('\n')
-  return rewritten
-    .split('\n')
-    .map((line, index) => (commentLines.has(index) && RE_PLACEHOLDER_COMMENT.test(line) ? (lines[index] ?? '') : line))
-    .join('\n')
+  const writtenLines = text.split('\n')
+  const lines = rewritten.split('\n').map((line, index) => {
+    const nestsComment = commentLines.has(index) && RE_PLACEHOLDER_COMMENT.test(line)
+    return nestsComment ? (writtenLines[index] ?? '') : line
+  })
+  return lines.join('\n')
 }

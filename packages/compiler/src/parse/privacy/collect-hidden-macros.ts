@@ -7,6 +7,7 @@ import { maskSpans } from '../scanner/spans.ts'
 const RE_ANY_DEFINITION = /\\(?:(?:new|renew|provide)command|[gx]?def|let\b|DeclareMathOperator)/
 /** Pandoc also accepts definitions outside a formula, as a paragraph of their own. */
 const RE_BARE_DEFINITIONS = new RegExp(`^[ \\t]*${RE_ANY_DEFINITION.source}.*(?:\\n.+){0,200}`, 'gm')
+/** Matches the start of a fence, unless its language is `math`. */
 const RE_CODE_FENCE = /^[`~]{3,}(?![`~]|[ {]*math\b)/
 const RE_TEX_COMMENT = /(?<!\\)%.*/g
 

@@ -8,37 +8,62 @@ export interface Marker {
   isEscaped: boolean
 }
 
-/** These start a comment anywhere in a line. `--slide: hide;` is a custom property of CSS. */
-const OPENING = String.raw`<!--|//[/!]?|[/(]\*{1,2}|\{#-|\{-|\{\{!|#[|=]|--(?!slides?:[^\n]{0,80}[;}])(?:\[\[)?|[#%;]|"""|'''`
-/** These are also operators, quotes or words, so they count only at the start of a line, or between spaces. */
-const LINE_OPENING = String.raw`(?<=^[ \t]{0,80})(?:[*!]|['"](?=[ \t])|::|\.\.|@?rem\b)|(?<=[ \t])['!](?=[ \t])`
+/** These start a comment anywhere in a line. */
+const OPENINGS = [
+  '<!--',
+  // C, Rust and their relatives
+  '//[/!]?',
+  // `/*`, and `(*` in ML and Pascal
+  String.raw`[/(]\*{1,2}`,
+  // Jinja, Haskell and Handlebars
+  String.raw`\{#-|\{-|\{\{!`,
+  // Quarto's options and Julia
+  '#[|=]',
+  // SQL and Lua, but `--slide: hide;` is a custom property of CSS
+  String.raw`--(?!slides?:[^\n]{0,80}[;}])(?:\[\[)?`,
+  // Shells, TeX and Lisp
+  '[#%;]',
+  // Python's docstrings
+  `"""|'''`,
+].join('|')
+/** These are also operators, quotes or words, so they count only at the start of a line. */
+const LINE_OPENING = String.raw`(?<=^[ \t]{0,80})(?:[*!]|['"](?=[ \t])|::|\.\.|@?rem\b)`
+/** Visual Basic and Fortran, after code. */
+const SPACED_OPENING = String.raw`(?<=[ \t])['!](?=[ \t])`
+const SYMBOLS = String.raw`[ \t\p{P}\p{S}]{0,80}`
 /** A range marker is unmistakable, so any symbols can be its comment syntax if the line has nothing else. */
-const OTHER_OPENING =
-  String.raw`(?=slide:[ \t]?hide (?:start|end)[ \t\p{P}\p{S}]{0,80}$)` +
-  String.raw`(?<=^[ \t\p{P}\p{S}]{0,80}[\p{P}\p{S}][ \t]{0,9})`
+const OTHER_OPENING = String.raw`(?=slide:[ \t]?hide (?:start|end)${SYMBOLS}$)(?<=^${SYMBOLS}[\p{P}\p{S}][ \t]{0,9})`
+const ANY_OPENING = [OPENINGS, LINE_OPENING, SPACED_OPENING, OTHER_OPENING].join('|')
+
+/** `this 2`, or another directive and its comma. */
+const EARLIER_OPTION = String.raw`this(?: \d+)?,? |\w{1,20}(?: [\d.]{1,9})?, ?`
 /** pandoc wraps its lines inside an escaped marker too. */
 const WRAP = String.raw`\n[ \t>]{0,9}(?=(?:start|end)\s\\?-\\?-)`
-/** `slide: this, hide only`, but not `Slide: hide the legend` or `slide: hide/show`. */
-const DIRECTIVE =
-  String.raw`slides?[ \t]{0,9}:\s{0,80}(?:this(?: \d+)?,? |\w{1,20}(?: [\d.]{1,9})?, ?){0,4}(?<verb>hide|skip)` +
-  String.raw`(?:(?:[ \t_-]{1,9}|${WRAP})(?:(?<start>start|begin)|(?<end>end|stop)|only|this)\b|(?![ \t]{0,9}[\p{L}\p{N}]|/\p{L}))`
+const ARGUMENT = String.raw`(?:[ \t_-]{1,9}|${WRAP})(?:(?<start>start|begin)|(?<end>end|stop)|only|this)\b`
+/** Rules out `Slide: hide the legend` and `slide: hide/show`. */
+const NO_OTHER_WORD = String.raw`(?![ \t]{0,9}[\p{L}\p{N}]|/\p{L})`
+const VERB = `(?<verb>hide|skip)(?:${ARGUMENT}|${NO_OTHER_WORD})`
+/** Such as `slide: this, hide only`. */
+const DIRECTIVE = String.raw`slides?[ \t]{0,9}:\s{0,80}(?:${EARLIER_OPTION}){0,4}${VERB}`
+const NOTE = String.raw`(?:<|&lt;)!--\s{0,80}(?<note>note):`
 
-const RE_MARKER = new RegExp(
-  String.raw`(?:${OPENING}|${LINE_OPENING}|${OTHER_OPENING})\s{0,80}${DIRECTIVE}|(?:<|&lt;)!--\s{0,80}(?<note>note):`,
-  'gimu',
-)
+/** Every marker has one of these, so most texts needn't be searched. */
+const RE_MARKER_WORD = /slide|note:/i
+const RE_MARKER = new RegExp(String.raw`(?:${ANY_OPENING})\s{0,80}${DIRECTIVE}|${NOTE}`, 'gimu')
 const RE_DIRECTIVE = new RegExp(`^${DIRECTIVE}`, 'iu')
+/** What comes before an escaped marker: `\`, `&lt;!`, `\<!` or `<\!`. */
 const RE_ESCAPE = /(?:\\|(?:&lt;|\\<|<\\)!)$/
 
 function getName({ note, start, end, verb = '' }: Record<string, string | undefined>): Marker['name'] {
   if (note) return '<!-- note:'
   if (verb.toLowerCase() === 'skip') return 'slide: skip'
-  return start ? 'slide: hide start' : end ? 'slide: hide end' : 'slide: hide'
+  if (start) return 'slide: hide start'
+  return end ? 'slide: hide end' : 'slide: hide'
 }
 
 /** Finds the markers in a text, whether or not they have an effect there. */
 export function findMarkers(text: string): Marker[] {
-  if (!/slide|note:/i.test(text)) return []
+  if (!RE_MARKER_WORD.test(text)) return []
   const markers: Marker[] = []
   let hasStart = false
 
@@ -47,40 +72,49 @@ export function findMarkers(text: string): Marker[] {
     if (groups.note && groups.note !== 'note') continue
 
     const name = getName(groups)
-    const isEscaped = match.startsWith('&') || RE_ESCAPE.test(text.slice(Math.max(0, offset - 5), offset))
-    markers.push({ offset, name, isEscaped, isExempt: isEscaped || (name === 'slide: hide end' && hasStart) })
-    hasStart ||= name === 'slide: hide start'
+    const before = text.slice(Math.max(0, offset - '&lt;!'.length), offset)
+    const isEscaped = match.startsWith('&') || RE_ESCAPE.test(before)
+    const endsKnownRange = name === 'slide: hide end' && hasStart
+
+    markers.push({ offset, name, isEscaped, isExempt: isEscaped || endsKnownRange })
+    if (name === 'slide: hide start') hasStart = true
   }
   return markers
 }
 
-const RE_LINE_PREFIX = /^[ \t>]*(?:(?:[-*+]|\d+[.)])[ \t]+)?(?:\\?<|&lt;)?\\?!?\\?$/
-const RE_SENTENCE_END = /[.!?] (?:\\?<|&lt;)?\\?!?\\?$/
+/** The part of an escaped `<!--` that comes before a marker's offset. */
+const OPENING_REST = String.raw`(?:\\?<|&lt;)?\\?!?\\?`
+const RE_LINE_PREFIX = new RegExp(String.raw`^[ \t>]*(?:(?:[-*+]|\d+[.)])[ \t]+)?${OPENING_REST}$`)
+const RE_SENTENCE_END = new RegExp(`[.!?] ${OPENING_REST}$`)
 const RE_UP_TO_COMMENT_END = /^[\s\S]*?(?:-\\?-(?:\\?>|&gt;)|$)/
+const RE_EMPTY_LINE_END = /^[ \t\\]*(?:\n|$)/
+const RE_ESCAPED_OPENING = /(?:\\?<|&lt;)\\?!\\?-\\?-/
+const RE_RANGE_END = /^[\s>]*slide:[\s>]+hide[\s>]+end/
 /** What a sentence about the two markers has between them. */
 const RE_BETWEEN_EXAMPLES = /^\W*(?:(?:and|or|to|before|above|at|then|et|ou|avant|puis)\b|$)/i
+const MAX_LOOKBEHIND = 80
+const MAX_LOOKAHEAD = 2000
 
 /**
  * Whether an escaped marker was meant to work. A converter such as pandoc escapes the comments in a document's text, and
  * an author escapes those that a sentence mentions.
  */
 export function isEscapedByAccident(text: string, { offset, name }: Marker, hasRangeEnd: boolean): boolean {
-  const before = text
-    .slice(Math.max(0, offset - 80), offset)
-    .split('\n')
-    .at(-1)!
-  const after = text.slice(offset, offset + 2000).replace(RE_UP_TO_COMMENT_END, '')
+  // The start marker stands for both.
   if (name === 'slide: hide end') return false
 
-  const isOutsideSentence = RE_LINE_PREFIX.test(before) || RE_SENTENCE_END.test(before)
-  if (isOutsideSentence && /^[ \t\\]*(?:\n|$)/.test(after)) return name !== 'slide: hide start' || hasRangeEnd
+  const preceding = text.slice(Math.max(0, offset - MAX_LOOKBEHIND), offset)
+  const before = preceding.slice(preceding.lastIndexOf('\n') + 1)
+  const after = text.slice(offset, offset + MAX_LOOKAHEAD).replace(RE_UP_TO_COMMENT_END, '')
 
-  const [between = '', next] = after.split(/(?:\\?<|&lt;)\\?!\\?-\\?-/, 2)
-  return (
-    name === 'slide: hide start' &&
-    /^[\s>]*slide:[\s>]+hide[\s>]+end/.test(next ?? '') &&
-    !RE_BETWEEN_EXAMPLES.test(between)
-  )
+  const startsSentence = RE_LINE_PREFIX.test(before) || RE_SENTENCE_END.test(before)
+  const isAlone = startsSentence && RE_EMPTY_LINE_END.test(after)
+  if (name !== 'slide: hide start') return isAlone
+  if (isAlone) return hasRangeEnd
+
+  // In a sentence, a pair of markers is meant to work if it has real text between them.
+  const [between = '', nextComment = ''] = after.split(RE_ESCAPED_OPENING, 2)
+  return RE_RANGE_END.test(nextComment) && !RE_BETWEEN_EXAMPLES.test(between)
 }
 
 /** Whether the words of a comment are `slide: hide`, `slide: hide start` or `slide: skip`. */
@@ -89,7 +123,9 @@ export function isHidingDirective(words: string): boolean {
   return groups !== undefined && !groups.end
 }
 
+const RE_MARKDOWN_LANGUAGE = /^[{. ]*(?:[qr]?md[cx]?|mkd|r?markdown|mdown|commonmark|gfm|quarto|myst)\b/i
+
 /** Whether markers are examples in a code block with this language. */
 export function isMarkdownLanguage(language: string): boolean {
-  return /^[{. ]*(?:[qr]?md[cx]?|mkd|r?markdown|mdown|commonmark|gfm|quarto|myst)\b/i.test(language)
+  return RE_MARKDOWN_LANGUAGE.test(language)
 }

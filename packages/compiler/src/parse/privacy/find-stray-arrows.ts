@@ -1,6 +1,6 @@
 /** A comment ends at its first `-->`, so the one that its author meant as the end is left over in the public text. */
 import type { CodeSpans } from '../scanner/find-code.ts'
-import { createSearch, MASK, maskSpans, RE_NEXT_HEADING } from '../scanner/spans.ts'
+import { createSearch, MASK, maskSpans, matchesAt, RE_NEXT_HEADING } from '../scanner/spans.ts'
 
 export interface StrayArrow {
   offset: number
@@ -22,6 +22,19 @@ interface Comment {
   isCut: boolean
 }
 
+/** The source, and searches in its text outside code. */
+interface Source {
+  text: string
+  withoutBlocks: string
+  withoutCode: string
+  findHeading: Search
+  findCellEnd: Search
+  findParagraphEnd: Search
+}
+
+type Search = ReturnType<typeof createSearch>
+
+const ARROW = '-->'
 const RANGE = '<!-- slide: hide start --> and <!-- slide: hide end -->'
 const CUT_COMMENT = 'the comment above ends at an earlier arrow, so the text up to this --> is public'
 const MESSAGES = {
@@ -34,6 +47,7 @@ const MESSAGES = {
 
 /** Autocorrection turns `--` into a dash. */
 const RE_DELIMITER = /<!(?:--|[–—])|(?<!\\)-->/g
+const RE_PLAIN_DELIMITER = /<!--|-->/g
 const RE_DIRECTIVE = /<!--\s*slide:/y
 const RE_FENCE = /^[ \t>]*(?:<!--[ \t]*)?(?:`{3}|~{3})/gm
 const RE_LINE_END = /[ \t]*$/my
@@ -45,96 +59,55 @@ const RE_PARAGRAPH_END = /\||\n[ \t>]*(?:[\n<#]|[-*+] |\d+[.)] |`{3}|~{3})/
 const RE_WHOLE_ARROW = /(?<![<-])-->(?!>)/y
 const RE_CELL_END = /[|\n]/
 const RE_LINE_START = /(?<=^[ \t>]{0,80})/my
+const RE_CELL_OR_CODE_BOUNDARY = /[\n|`]/
 /** A table about syntax can have the delimiter alone in a cell. */
 const RE_LONE_OPENING = /<!--[ \t]*\|/y
 /** A comment that a stray backtick turns into code: it has words and a backtick, and ends in the same line. */
 const RE_SWALLOWED_OPENING = /<!--(?![ \t]*(?:\w+:[ \t]*)?`)[^`\n>]{1,500}`[^\n<]{0,500}-->/y
 
-function matchesAt(pattern: RegExp, text: string, offset: number): boolean {
-  pattern.lastIndex = offset
-  return pattern.test(text)
-}
-
-function readComment(source: string, start: number, end: number): Comment {
-  const text = source.slice(start, end)
-  const hasOpenFence = (text.match(RE_FENCE)?.length ?? 0) % 2 === 1
-  const isMultiline = text.includes('\n')
-  const isBlock = isMultiline || (matchesAt(RE_LINE_START, source, start) && !matchesAt(RE_DIRECTIVE, source, start))
-  const isCut = hasOpenFence || (isBlock && !matchesAt(RE_LINE_END, source, end))
-
-  return { start, end, isMultiline, hasOpenFence, isCut }
-}
-
 /**
  * Finds the arrows that follow a comment, and end a line of text or are in its paragraph. Any of them may still be hidden
  * in another way.
  */
-export function findStrayArrows(source: string, code: CodeSpans): StrayArrow[] {
-  const withoutBlocks = maskSpans(source, code.blocks)
-  const withoutCode = maskSpans(withoutBlocks, code.inline)
-  const findHeading = createSearch(withoutCode, RE_NEXT_HEADING)
-  const findCellEnd = createSearch(withoutCode, RE_CELL_END)
-  const findParagraphEnd = createSearch(withoutCode, RE_PARAGRAPH_END)
+export function findStrayArrows(text: string, code: CodeSpans): StrayArrow[] {
+  const source = createSource(text, code)
   const arrows: StrayArrow[] = []
   const open: number[] = []
   let previous: Comment | undefined
   let cut: Comment | undefined
 
-  function isOpening(offset: number): boolean {
-    if (source[offset - 1] === '\\' || withoutBlocks[offset] === MASK) return false
-    return withoutCode[offset] !== MASK || matchesAt(RE_SWALLOWED_OPENING, source, offset)
-  }
-
   function closeComment(start: number, offset: number): void {
     // Only an innermost comment is read, which keeps the time linear.
     if (previous && previous.start > start) return
 
-    previous = readComment(source, start, offset + '-->'.length)
+    previous = readComment(text, start, offset + ARROW.length)
     if (previous.isCut) cut = previous
-    if (/[\n|`]/.test(source.slice(start, offset)) && !matchesAt(RE_LONE_OPENING, source, start))
+    if (mayBeSplit(text, start, offset))
       arrows.push({ offset, opening: start, isPaired: true, message: MESSAGES.split })
   }
 
-  /** Arrows also end lines of Prolog, fill table cells and point at things, so those need more evidence. */
-  function findOwner(offset: number): Comment | undefined {
-    const end = offset + '-->'.length
-    if (withoutBlocks[offset] === MASK)
-      return cut?.isMultiline || matchesAt(RE_LINE_START, source, offset) ? cut : undefined
-    if (withoutCode[offset] === MASK) return undefined
-    if (cut || !previous) return cut
+  function addFinalArrow(offset: number): void {
+    const owner = findOwner(source, offset, previous, cut)
+    if (!owner) return
 
-    // Before the end of a cell or an element, it needs a comment in the same cell or line.
-    if (!matchesAt(RE_LINE_END, source, end))
-      return offset < (findCellEnd(previous.end)?.start ?? Infinity) ? previous : undefined
-
-    const isInSameSection = offset < (findHeading(previous.end)?.start ?? Infinity)
-    const mayBeCut = previous.isMultiline && !matchesAt(RE_LINE_START, source, previous.end - '-->'.length)
-    return isInSameSection || mayBeCut || matchesAt(RE_LINE_START, source, offset) ? previous : undefined
+    const message = owner.hasOpenFence ? MESSAGES.diagram : MESSAGES.text
+    arrows.push({ offset, opening: owner.start, isPaired: false, message })
+    // This arrow is the comment's intended end, so later ones don't belong to it.
+    previous = undefined
+    cut = undefined
   }
 
-  /** A directive has no arrow of its own, and a comment on lines of its own is in no paragraph. */
-  function isInParagraphOf({ start, end }: Comment, offset: number): boolean {
-    const isBlock = matchesAt(RE_LINE_START, source, start) && matchesAt(RE_LINE_END, source, end)
-    if (isBlock || matchesAt(RE_DIRECTIVE, source, start) || withoutCode[offset] === MASK) return false
-
-    return matchesAt(RE_WHOLE_ARROW, source, offset) && offset < (findParagraphEnd(end)?.start ?? Infinity)
-  }
-
-  for (const { 0: delimiter, index: offset } of source.matchAll(RE_DELIMITER)) {
-    if (delimiter !== '-->') {
-      if (isOpening(offset)) open.push(offset)
-    } else if (open.length > 0) {
-      closeComment(open.pop()!, offset)
-    } else if (matchesAt(RE_TEXT_END, source, offset + delimiter.length)) {
-      const owner = findOwner(offset)
-      if (!owner) continue
-
-      const message = owner.hasOpenFence ? MESSAGES.diagram : MESSAGES.text
-      arrows.push({ offset, opening: owner.start, isPaired: false, message })
-      previous = cut = undefined
-    } else if (previous && isInParagraphOf(previous, offset)) {
-      arrows.push({ offset, opening: previous.start, isPaired: false, isInline: true, message: MESSAGES.text })
+  for (const { 0: delimiter, index: offset } of text.matchAll(RE_DELIMITER)) {
+    if (delimiter !== ARROW) {
+      if (isOpening(source, offset)) open.push(offset)
+      continue
     }
+
+    const start = open.pop()
+    if (start !== undefined) closeComment(start, offset)
+    else if (matchesAt(RE_TEXT_END, text, offset + ARROW.length)) addFinalArrow(offset)
+    else if (previous && isInParagraphOf(source, previous, offset))
+      arrows.push({ offset, opening: previous.start, isPaired: false, isInline: true, message: MESSAGES.text })
   }
 
   // One arrow stands for its comment: the one that ends a line, or else the last.
@@ -144,14 +117,94 @@ export function findStrayArrows(source: string, code: CodeSpans): StrayArrow[] {
 
 /** Finds a `-->` of published text that has no opener in it: the first that ends a line, or else the first. */
 export function findUnopenedArrow(text: string): { offset: number; isInline: boolean } | undefined {
-  if (!text.includes('-->')) return undefined
+  if (!text.includes(ARROW)) return undefined
   const arrows: { offset: number; isInline: boolean }[] = []
   let isOpen = false
 
-  for (const { 0: delimiter, index: offset } of text.matchAll(/<!--|-->/g)) {
-    if (delimiter === '-->' && !isOpen)
-      arrows.push({ offset, isInline: !matchesAt(RE_LINE_END, text, offset + delimiter.length) })
-    isOpen = delimiter === '<!--'
+  for (const { 0: delimiter, index: offset } of text.matchAll(RE_PLAIN_DELIMITER)) {
+    if (delimiter === ARROW && !isOpen)
+      arrows.push({ offset, isInline: !matchesAt(RE_LINE_END, text, offset + ARROW.length) })
+    isOpen = delimiter !== ARROW
   }
   return arrows.find(({ isInline }) => !isInline) ?? arrows[0]
+}
+
+function createSource(text: string, code: CodeSpans): Source {
+  const withoutBlocks = maskSpans(text, code.blocks)
+  const withoutCode = maskSpans(withoutBlocks, code.inline)
+
+  return {
+    text,
+    withoutBlocks,
+    withoutCode,
+    findHeading: createSearch(withoutCode, RE_NEXT_HEADING),
+    findCellEnd: createSearch(withoutCode, RE_CELL_END),
+    findParagraphEnd: createSearch(withoutCode, RE_PARAGRAPH_END),
+  }
+}
+
+function isOpening({ text, withoutBlocks, withoutCode }: Source, offset: number): boolean {
+  if (text[offset - 1] === '\\') return false
+  if (withoutBlocks[offset] === MASK) return false
+
+  const isInCodeSpan = withoutCode[offset] === MASK
+  return !isInCodeSpan || matchesAt(RE_SWALLOWED_OPENING, text, offset)
+}
+
+function readComment(text: string, start: number, end: number): Comment {
+  const comment = text.slice(start, end)
+  const fenceCount = comment.match(RE_FENCE)?.length ?? 0
+  const hasOpenFence = fenceCount % 2 === 1
+  const isMultiline = comment.includes('\n')
+
+  // Text follows a directive on purpose, but rarely a comment that has its own lines.
+  const startsBlock = matchesAt(RE_LINE_START, text, start) && !matchesAt(RE_DIRECTIVE, text, start)
+  const endsMidLine = (isMultiline || startsBlock) && !matchesAt(RE_LINE_END, text, end)
+
+  return { start, end, isMultiline, hasOpenFence, isCut: hasOpenFence || endsMidLine }
+}
+
+/** Whether a table or a code span may separate a comment's delimiters. */
+function mayBeSplit(text: string, start: number, arrow: number): boolean {
+  return RE_CELL_OR_CODE_BOUNDARY.test(text.slice(start, arrow)) && !matchesAt(RE_LONE_OPENING, text, start)
+}
+
+/** Finds the comment of an arrow that ends a text: the last one, or the last one that looks cut. */
+function findOwner(source: Source, offset: number, previous?: Comment, cut?: Comment): Comment | undefined {
+  // Arrows also end lines of Prolog, so one in a code block needs more evidence.
+  if (source.withoutBlocks[offset] === MASK) {
+    const isLikely = cut?.isMultiline || matchesAt(RE_LINE_START, source.text, offset)
+    return isLikely ? cut : undefined
+  }
+  if (source.withoutCode[offset] === MASK) return undefined
+  if (cut) return cut
+
+  return previous && isInReachOf(source, previous, offset) ? previous : undefined
+}
+
+/** Whether an arrow may belong to a comment that looks whole. Arrows also fill table cells, and point at things. */
+function isInReachOf({ text, findCellEnd, findHeading }: Source, comment: Comment, offset: number): boolean {
+  // Before the end of a cell or an element, it needs a comment in the same cell or line.
+  const endsLine = matchesAt(RE_LINE_END, text, offset + ARROW.length)
+  if (!endsLine) return isBeforeNext(findCellEnd, comment, offset)
+
+  if (isBeforeNext(findHeading, comment, offset)) return true
+
+  // In a later section, it needs its own line, or a long comment whose arrow doesn't have one.
+  if (matchesAt(RE_LINE_START, text, offset)) return true
+  return comment.isMultiline && !matchesAt(RE_LINE_START, text, comment.end - ARROW.length)
+}
+
+function isInParagraphOf({ text, withoutCode, findParagraphEnd }: Source, comment: Comment, offset: number): boolean {
+  // A comment on lines of its own is in no paragraph, and a directive has no arrow of its own.
+  const hasOwnLines = matchesAt(RE_LINE_START, text, comment.start) && matchesAt(RE_LINE_END, text, comment.end)
+  if (hasOwnLines || matchesAt(RE_DIRECTIVE, text, comment.start)) return false
+  if (withoutCode[offset] === MASK || !matchesAt(RE_WHOLE_ARROW, text, offset)) return false
+
+  return isBeforeNext(findParagraphEnd, comment, offset)
+}
+
+/** Whether an offset comes before the first match that follows a comment. */
+function isBeforeNext(search: Search, comment: Comment, offset: number): boolean {
+  return offset < (search(comment.end)?.start ?? Infinity)
 }

@@ -2,53 +2,69 @@ import type { HiddenSpan, Span } from '../scanner/spans.ts'
 import { createSearch, RE_BLANK_LINE, RE_NEXT_HEADING } from '../scanner/spans.ts'
 import { hasHidingAttribute } from './hiding-attributes.ts'
 
+/** Captures the slash of an end tag, the name and the attributes. */
 const RE_TAG = /<(\/?)([a-z][\w.-]*)(?=[\s/>])((?:"[^"]*"|'[^']*'|[^<>"'])*)>/gi
+const RE_VUE_DIRECTIVE = /\s(?:#|v-)/
 const VOID_ELEMENTS = new Set(['img', 'br', 'hr', 'input', 'source', 'embed'])
 /** Elements whose end tag HTML allows you to omit. */
 const OPTIONAL_END = new Set(['p', 'li', 'dt', 'dd', 'tr', 'td', 'th'])
-/** Any other unclosed tag is probably a placeholder in a sentence, such as `<your hidden token>`. */
+const PARENT_END_TAG = '</(?:[uod]l|table|div)>'
 const CONTAINERS = new Set(['div', 'span', 'section', 'article', 'aside', 'details', 'figure', 'table', 'ul', 'ol'])
 
-interface OpenElement extends Span {
-  name: string
+interface StartTag extends Span {
   isHidden: boolean
-}
-
-function isHiddenElement(name: string, attributes: string): boolean {
-  // `<template #slot>` and `<template v-if>` are Vue wrappers around visible content.
-  return hasHidingAttribute(attributes) || (name === 'template' && !/\s(?:#|v-)/.test(attributes))
 }
 
 /** Finds the HTML elements that a browser wouldn't show, in a text with its code and comments masked. */
 export function findHiddenElements(text: string): HiddenSpan[] {
   const spans: HiddenSpan[] = []
-  const stacks = new Map<string, OpenElement[]>()
+  const openByName = new Map<string, StartTag[]>()
+
   for (const { 0: tag, 1: slash, 2: tagName = '', 3: attributes = '', index: start } of text.matchAll(RE_TAG)) {
     const name = tagName.toLowerCase()
     const end = start + tag.length
-    const stack = stacks.get(name) ?? []
-    stacks.set(name, stack)
+    const open = openByName.get(name) ?? []
+    openByName.set(name, open)
+
     if (slash) {
-      const element = stack.pop()
+      const element = open.pop()
       if (element?.isHidden) spans.push({ start: element.start, end })
-    } else if (text[start - 1] !== '\\') {
-      const isHidden = isHiddenElement(name, attributes)
-      if (!VOID_ELEMENTS.has(name) && !tag.endsWith('/>')) stack.push({ name, start, end, isHidden })
-      else if (isHidden) spans.push({ start, end })
+      continue
     }
+
+    const isEscaped = text[start - 1] === '\\'
+    if (isEscaped) continue
+
+    const isHidden = isHiddenElement(name, attributes)
+    const hasEndTag = !VOID_ELEMENTS.has(name) && !tag.endsWith('/>')
+    if (hasEndTag) open.push({ start, end, isHidden })
+    else if (isHidden) spans.push({ start, end })
   }
-  return [...spans, ...[...stacks].flatMap(([name, stack]) => closeElements(text, name, stack))]
+
+  const unclosed = [...openByName].flatMap(([name, open]) => closeHiddenElements(text, name, open))
+  return [...spans, ...unclosed]
 }
 
-function closeElements(text: string, name: string, unclosed: OpenElement[]): HiddenSpan[] {
-  const hidden = unclosed.filter(({ isHidden }) => isHidden)
+function isHiddenElement(name: string, attributes: string): boolean {
+  if (hasHidingAttribute(attributes)) return true
+
+  // `<template #slot>` and `<template v-if>` are Vue wrappers around visible content.
+  return name === 'template' && !RE_VUE_DIRECTIVE.test(attributes)
+}
+
+/** Finds where the hidden elements without an end tag end. */
+function closeHiddenElements(text: string, name: string, open: StartTag[]): HiddenSpan[] {
+  const hidden = open.filter(({ isHidden }) => isHidden)
+
   if (OPTIONAL_END.has(name)) {
-    const implicitEnd = new RegExp(`<${name}[\\s>]|</(?:[uod]l|table|div)>|${RE_BLANK_LINE.source}`, 'im')
-    const findEnd = createSearch(text, implicitEnd)
+    const sibling = `<${name}[\\s>]`
+    const findEnd = createSearch(text, new RegExp(`${sibling}|${PARENT_END_TAG}|${RE_BLANK_LINE.source}`, 'im'))
     return hidden.map(({ start, end }) => ({ start, end: findEnd(end)?.start ?? text.length }))
   }
+
+  // Any other tag is probably a placeholder in a sentence, such as `<your hidden token>`.
+  if (!CONTAINERS.has(name)) return []
+
   const findHeading = createSearch(text, RE_NEXT_HEADING)
-  return CONTAINERS.has(name)
-    ? hidden.map(({ start, end }) => ({ start, end: findHeading(end)?.start ?? text.length, unclosed: `<${name}>` }))
-    : []
+  return hidden.map(({ start, end }) => ({ start, end: findHeading(end)?.start ?? text.length, unclosed: `<${name}>` }))
 }

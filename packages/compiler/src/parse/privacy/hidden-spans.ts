@@ -7,15 +7,16 @@ import { createLineLookup } from '../../text/line-lookup.ts'
 import { parseDirective } from '../directives/parse-directive.ts'
 import { parseMarkdown } from '../markdown/parse.ts'
 import { findInlineComments, scanSource } from '../scanner/scan-source.ts'
-import { MASK, maskSpans, mergeSpans, readSpan } from '../scanner/spans.ts'
+import { MASK, maskSpans, mergeSpans, RE_LINE_CONTENT, readSpan } from '../scanner/spans.ts'
 import { findSplitComments, RE_PIPE } from '../scanner/table-comments.ts'
 import { checkComments, checkUnclosedSpans } from './check-comments.ts'
 import { addWarnings } from './context.ts'
 import {
+  findHiddenBrackets,
   findHiddenDivs,
+  findHiddenEmphasis,
   findHiddenFences,
   findHiddenHeadings,
-  findHiddenInlines,
   findKramdownBlocks,
   findSubstitutions,
 } from './hidden-blocks.ts'
@@ -28,7 +29,8 @@ const FINDERS = [
   findSubstitutions,
   findHiddenElements,
   findHiddenDivs,
-  findHiddenInlines,
+  findHiddenBrackets,
+  findHiddenEmphasis,
   findHiddenHeadings,
   findKramdownBlocks,
 ]
@@ -61,10 +63,9 @@ export function removeHiddenSpans(text: string, context: PrivacyContext): string
   // These matter only in public text.
   const isHiddenLine = createHiddenLineTest(remaining)
   const publicWarnings = commentWarnings.filter(({ offset }) => !isHiddenLine(lineAt(offset)))
+  const nearMisses = findNearMisses(text, findings.conversion.before, layers)
   addWarnings(publicWarnings, text, context)
-  findings.nearMisses = findNearMisses(text, findings.conversion.before, layers).filter(
-    ({ line }) => !isHiddenLine(line),
-  )
+  findings.nearMisses = nearMisses.filter(({ line }) => !isHiddenLine(line))
 
   return remaining
 }
@@ -99,6 +100,13 @@ const RE_DIRECTIVE = new RegExp(`^<!--\\s*(slide:|note:|answer:|@include:|[${SEN
 /** The directives whose value is published as text. */
 const RE_TEXT_OPTION = /\b(?:title|question|credit|break|end|story|recording)\b/i
 const RE_COMPLETE_ROW = /^.*\|\s*\n/
+/** These match the start of a line, up to a comment. */
+const RE_OPEN_ALT_TEXT = /!\[[^\]]*$/
+const RE_OPEN_LINK_TITLE = /\]\([^\s)]+ +"[^"]*$/
+const MAX_LOOKBEHIND = 500
+const RE_LINE_BREAK = /\n[ \t>]*/g
+/** Every marker that hides has one of these. */
+const RE_MARKER_CHARACTER = /[%{<]|:::/
 
 /** GFM shows these rows, and their table may only be mentioning the delimiters. */
 function checkHiddenRows(text: string, splitComments: Set<Span>): SourceWarning[] {
@@ -114,46 +122,61 @@ function checkHiddenRows(text: string, splitComments: Set<Span>): SourceWarning[
 
 /** An HTML comment stays in the text as long as the parser reads it as one, but a directive can hide text itself. */
 function findHiddenInComment(text: string, comment: Span, isSplit: boolean): HiddenSpan[] {
-  const { start, end } = comment
   const source = readSpan(text, comment)
   const [opening = '', directive] = RE_DIRECTIVE.exec(source) ?? []
-  const from = start + opening.length
-  const to = end - '-->'.length
-  const isText = isReadAsText(text, comment) || isSplit
+  const content = { start: comment.start + opening.length, end: comment.end - '-->'.length }
 
-  if (isSplit && directive === 'note:') return fitNoteInCell(source, comment)
-  if (isText && directive === 'note:') {
-    // The same note in a form that is extracted before parsing.
-    return [
-      { start, end: from, replacement: '<aside class="notes">' },
-      { start: to, end, replacement: '</aside>' },
-      ...findNestedSpans(text, from, to),
-    ]
+  switch (directive) {
+    case undefined:
+      return isSplit || isReadAsText(text, comment) ? [comment] : []
+    case 'note:':
+      return isSplit ? fitNoteInCell(source, comment) : findHiddenInNote(text, comment, content)
+    case 'answer:':
+      return findNestedSpans(text, content)
+    case 'slide:':
+      return findHiddenInOptions(text, content)
+    default:
+      return []
   }
-  if (directive === 'note:' || directive === 'answer:') return findNestedSpans(text, from, to)
-  // A credit hides all that a caption would.
-  if (directive === 'slide:' && parseDirective(text.slice(from, to)).directive.config.credit)
-    return findNestedSpans(text, from, to)
-  if (directive === 'slide:' && RE_TEXT_OPTION.test(source)) return findInlineComments(text, from, to)
-
-  return isText && !directive ? [comment] : []
 }
 
-/** Whether a comment is in alt text or a link title, or starts in the middle of a line and outlasts its paragraph. */
-function isReadAsText(text: string, comment: Span): boolean {
-  const preceding = text.slice(Math.max(0, comment.start - 500), comment.start)
-  const before = preceding.slice(preceding.lastIndexOf('\n') + 1)
-  const source = readSpan(text, comment)
+function findHiddenInNote(text: string, comment: Span, content: Span): HiddenSpan[] {
+  const nested = findNestedSpans(text, content)
+  if (!isReadAsText(text, comment)) return nested
 
-  const isInAttribute = /!\[[^\]]*$|\]\([^\s)]+ +"[^"]*$/.test(before)
-  const leavesParagraph = /[^\s>]/.test(before) && source.includes('\n') && !isInlineComment(source)
-  return isInAttribute || leavesParagraph
+  // The same note in a form that is extracted before parsing.
+  return [
+    { start: comment.start, end: content.start, replacement: '<aside class="notes">' },
+    { start: content.end, end: comment.end, replacement: '</aside>' },
+    ...nested,
+  ]
+}
+
+function findHiddenInOptions(text: string, content: Span): HiddenSpan[] {
+  const options = readSpan(text, content)
+  // A credit hides all that a caption would.
+  if (parseDirective(options).directive.config.credit) return findNestedSpans(text, content)
+
+  return RE_TEXT_OPTION.test(options) ? findInlineComments(text, content.start, content.end) : []
+}
+
+/** Whether the parser would publish a comment, instead of reading it as HTML. */
+function isReadAsText(text: string, comment: Span): boolean {
+  const preceding = text.slice(Math.max(0, comment.start - MAX_LOOKBEHIND), comment.start)
+  const before = preceding.slice(preceding.lastIndexOf('\n') + 1)
+  if (RE_OPEN_ALT_TEXT.test(before) || RE_OPEN_LINK_TITLE.test(before)) return true
+
+  // A comment that starts in a paragraph must end in it.
+  const source = readSpan(text, comment)
+  const startsInParagraph = RE_LINE_CONTENT.test(before)
+  return startsInParagraph && source.includes('\n') && !isInlineComment(source)
 }
 
 /** Puts a note on one line, since extracting it from several would end its table. */
 function fitNoteInCell(note: string, { start, end }: Span): HiddenSpan[] {
-  const visible = removeSpans(note, findNestedSpans(note, '<!--'.length, note.length - '-->'.length))
-  const replacement = visible.replace(/\n[ \t>]*/g, ' ').replace(RE_PIPE, '\\|')
+  const content = { start: '<!--'.length, end: note.length - '-->'.length }
+  const visible = removeSpans(note, findNestedSpans(note, content))
+  const replacement = visible.replace(RE_LINE_BREAK, ' ').replace(RE_PIPE, '\\|')
 
   // A replacement goes on the last line of its span.
   return [
@@ -162,11 +185,12 @@ function fitNoteInCell(note: string, { start, end }: Span): HiddenSpan[] {
   ]
 }
 
-function findNestedSpans(text: string, from: number, to: number): HiddenSpan[] {
-  const content = text.slice(from, to)
-  return /[%{<]|:::/.test(content)
-    ? findHiddenSpans(content).spans.map(span => ({ ...span, start: from + span.start, end: from + span.end }))
-    : []
+function findNestedSpans(text: string, outer: Span): HiddenSpan[] {
+  const content = readSpan(text, outer)
+  if (!RE_MARKER_CHARACTER.test(content)) return []
+
+  const { spans } = findHiddenSpans(content)
+  return spans.map(span => ({ ...span, start: outer.start + span.start, end: outer.start + span.end }))
 }
 
 function isInlineComment(comment: string): boolean {

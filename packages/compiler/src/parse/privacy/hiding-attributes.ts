@@ -1,4 +1,12 @@
-const RE_ATTRIBUTE = /([^\s="'{}]+)(?:\s*=\s*(?:"([^"]*)"|'([^']*)'|(\{\{[^{}]*\}\}|\{[^{}]*\}|[^\s"'{}]+)))?/g
+const NAME = String.raw`([^\s="'{}]+)`
+const DOUBLE_QUOTED = '"([^"]*)"'
+const SINGLE_QUOTED = "'([^']*)'"
+/** JSX's `{{ … }}` and `{ … }`, or a word. */
+const UNQUOTED = String.raw`(\{\{[^{}]*\}\}|\{[^{}]*\}|[^\s"'{}]+)`
+const RE_ATTRIBUTE = new RegExp(String.raw`${NAME}(?:\s*=\s*(?:${DOUBLE_QUOTED}|${SINGLE_QUOTED}|${UNQUOTED}))?`, 'g')
+
+/** Every attribute that hides has one of these words, so most needn't be parsed. */
+const RE_HIDING_WORD = /hidden|none|content-visible/i
 const RE_HIDDEN_STYLE = /(?<![\w-])(?:display\s*:\s*["']?none|visibility\s*:\s*["']?hidden)\b/i
 const HIDDEN_CLASSES = ['hidden', 'd-none', 'is-hidden']
 /** Tailwind and Bootstrap classes that show an element again on larger screens. */
@@ -6,31 +14,45 @@ const RE_RESPONSIVE_CLASS = /^(?:(?:sm|md|lg|\d?xl):|d-(?:sm|md|lg|x+l)-)(?:bloc
 /** The Quarto formats that Podium's outputs count as. */
 const RE_OWN_FORMAT = /\b(?:html|revealjs)/
 
-/** Parses HTML, JSX, Pandoc or kramdown attributes. `.name` is added to the classes. */
-function parseAttributes(source: string): { values: Map<string, string>; classes: string[] } {
-  const values = new Map<string, string>()
-  for (const [, name = '', double, single, bare] of source.matchAll(RE_ATTRIBUTE))
-    values.set(name.toLowerCase(), double ?? single ?? bare ?? '')
-  const shorthands = [...values.keys()].filter(name => name.startsWith('.')).flatMap(name => name.split('.'))
-  return { values, classes: [...shorthands, ...(values.get('class') ?? values.get('classname') ?? '').split(/\s+/)] }
-}
-
-/** Whether attributes hide the content that they belong to. */
+/** Whether HTML, JSX, Pandoc or kramdown attributes hide the content that they belong to. */
 export function hasHidingAttribute(source: string): boolean {
-  if (!/hidden|none|content-visible/i.test(source)) return false
-  const { values, classes } = parseAttributes(source)
-  if (classes.includes('content-hidden')) return isHiddenInOwnFormat(values)
+  if (!RE_HIDING_WORD.test(source)) return false
+  const values = parseAttributes(source)
+  const classes = listClasses(values)
+
+  if (classes.includes('content-hidden')) return appliesToOwnFormat(values)
   // Podium has no profiles or metadata to evaluate these conditions with.
   if (classes.includes('content-visible')) return values.has('when-profile') || values.has('when-meta')
-  return (
-    (values.has('hidden') && values.get('hidden') !== '{false}') ||
-    RE_HIDDEN_STYLE.test(values.get('style') ?? '') ||
-    (values.get('visibility') ?? values.get('data-visibility')) === 'hidden' ||
-    (HIDDEN_CLASSES.some(name => classes.includes(name)) && !classes.some(name => RE_RESPONSIVE_CLASS.test(name)))
-  )
+
+  // JSX writes `hidden={false}` for a visible element.
+  if (values.has('hidden') && values.get('hidden') !== '{false}') return true
+  if (RE_HIDDEN_STYLE.test(values.get('style') ?? '')) return true
+
+  const visibility = values.get('visibility') ?? values.get('data-visibility')
+  if (visibility === 'hidden') return true
+
+  const isShownAgain = classes.some(name => RE_RESPONSIVE_CLASS.test(name))
+  return !isShownAgain && classes.some(name => HIDDEN_CLASSES.includes(name))
 }
 
-function isHiddenInOwnFormat(values: Map<string, string>): boolean {
-  const [when, unless] = [values.get('when-format'), values.get('unless-format')]
-  return (when === undefined || RE_OWN_FORMAT.test(when)) && (unless === undefined || !RE_OWN_FORMAT.test(unless))
+function parseAttributes(source: string): Map<string, string> {
+  const values = new Map<string, string>()
+  for (const [, name = '', doubleQuoted, singleQuoted, unquoted] of source.matchAll(RE_ATTRIBUTE))
+    values.set(name.toLowerCase(), doubleQuoted ?? singleQuoted ?? unquoted ?? '')
+  return values
+}
+
+/** Lists the classes of `class`, of JSX's `className`, and of shorthands such as `.note.hidden`. */
+function listClasses(values: Map<string, string>): string[] {
+  const shorthands = [...values.keys()].filter(name => name.startsWith('.')).flatMap(name => name.split('.'))
+  const classList = values.get('class') ?? values.get('classname') ?? ''
+  return [...shorthands, ...classList.split(/\s+/)]
+}
+
+/** Evaluates Quarto's `when-format` and `unless-format`. */
+function appliesToOwnFormat(values: Map<string, string>): boolean {
+  if (RE_OWN_FORMAT.test(values.get('unless-format') ?? '')) return false
+
+  const format = values.get('when-format')
+  return format === undefined || RE_OWN_FORMAT.test(format)
 }

@@ -7,52 +7,64 @@ import leven from 'leven'
 import { createLineLookup } from '../../text/line-lookup.ts'
 import { hidingWords, privateTitles } from '../../text/word-lists/privacy.ts'
 import { buildWordPattern } from '../../text/word-lists/word-pattern.ts'
+import { readSpan } from '../scanner/spans.ts'
 import { findMarkers, isHidingDirective } from './find-markers.ts'
 import { hasHidingAttribute } from './hiding-attributes.ts'
-import { isBlank } from './source-block.ts'
+import { isBlankBlock } from './source-block.ts'
 
 const HIDING = buildWordPattern(hidingWords)
 const PRIVATE_TITLE = buildWordPattern(privateTitles)
 const SCOPE = '(?:this|the|next|following|from|slides?|section|part|block|below|here|me|it|true|on|start|begin|region)'
-/** The whole comment: `hide`, `BEGIN SOLUTION`, `_hide: true`, `skip this section`, `speaker notes`. */
+const PREFIX = '(?:begin|start|podium|slidev)[ :_-]+'
+/** The words of a whole comment: `hide`, `_hide: true`, `skip this section` or `speaker notes`. */
 const RE_HIDING_COMMENT = new RegExp(
-  `^(?:(?:begin|start|podium|slidev)[ :_-]+)?(?:${HIDING}|${PRIVATE_TITLE}|notes?)(?:[ :=_-]+${SCOPE}){0,4}$` +
-    '|^(?:begin|start)[ :_-]+(?:solution|answer)s?$|^(?:solution|answer)s?[ :_-]+(?:begin|start)$',
+  `^(?:${PREFIX})?(?:${HIDING}|${PRIVATE_TITLE}|notes?)(?:[ :=_-]+${SCOPE}){0,4}$`,
   'iu',
 )
+/** `BEGIN SOLUTION` or `answer start`. */
+const RE_SOLUTION_COMMENT =
+  /^(?:begin|start)[ :_-]+(?:solution|answer)s?$|^(?:solution|answer)s?[ :_-]+(?:begin|start)$/iu
 /** A misspelt range marker. After a lowercase `slide:`, the directive's parser reports it. */
 const RE_RANGE_COMMENT = /^sl\w{2,4}\W+(?:hid(?:e|den)[\W_]*(?:start|begin)|(?:start|begin)[\W_]*hide)\b/i
 /** A word, a separator and a directive that hides. */
 const RE_HIDING_AFTER_WORD = /^(\p{L}+)\s*[:;=,.]\s*(?:this\W+)?(?:hide|skip)(?:\W+(?:start|only))?$/iu
+const MAX_PREFIX_TYPOS = 2
+/** `<!-- note: -->` is an empty speaker note, and the parser of directives reports its own problems. */
+const RE_VALID_DIRECTIVE = /^<!--\s*(?:note|slide):/
+const RE_DELIMITERS = /^\P{L}+|\P{L}+$/gu
+/** As in Liquid's `{% comment %}`. */
+const RE_COMMENT_KEYWORD = /^comment\P{L}+/u
 const MAX_MARKER_LENGTH = 80
 const HIDING_FIX = 'To hide a section, put <!-- slide: hide --> below its heading'
 
 const CLASS_NAME = '(?:hide|private|secret|confidential|invisible|instructor|teacher)(?:-only|-notes?)?'
+const PRIVATE_DIV = String.raw`^[ \t>]*:{3,}[ \t]*(?:\{[ \t]*\.?)?${CLASS_NAME}(?![\w-])`
+const PRIVATE_HTML_CLASS = String.raw`<[a-z]+\s[^<>]{0,200}?\bclass=["'](?:[\w -]{0,200} )?${CLASS_NAME}[ "']`
+const PRIVATE_ATTRIBUTE = String.raw`\{:?[ \t]*\.${CLASS_NAME}[ \t]*\}`
+const PRIVATE_TAG = String.raw`<${CLASS_NAME}>[ \t]*$`
+const RE_PRIVATE_CLASS = new RegExp([PRIVATE_DIV, PRIVATE_HTML_CLASS, PRIVATE_ATTRIBUTE, PRIVATE_TAG].join('|'), 'gim')
+
+/** GitHub's `[!`, or MkDocs' `!!!` and `???`. */
+const CALLOUT = String.raw`^[ \t>]*(?:\[!|[!?]{3}\+?[ \t]+)`
+/** A callout of the type `secret` can be about secrets. */
+const RE_PRIVATE_CALLOUT = new RegExp(String.raw`${CALLOUT}(?!secret\b)(?:${CLASS_NAME}|hidden)(?![\w-])`, 'gim')
+/** Starts with `<!-`, `<--`, `< !--`, `<! --` or `<!–`. */
+const RE_MISTYPED_COMMENT = /<(?:!-|--|[ \t]+!--|![ \t]+--|![–—])[ \t][^<>\n]{1,500}[ \t][-–—]{1,2}>/g
+/** Of LaTeX's `exam` class. */
+const RE_LATEX_SOLUTION = /^[ \t>]*\\begin\{solution(?:or\w+|box)?\}|\\ifprintanswers\b/gm
 
 /** Searched outside code and comments. */
 const MARKUP: [pattern: RegExp, message: string][] = [
+  [RE_MISTYPED_COMMENT, 'this comment is mistyped, so its text is public. Write it as <!-- … -->'],
   [
-    /<(?:!-|--|[ \t]+!--|![ \t]+--|![–—])[ \t][^<>\n]{1,500}[ \t][-–—]{1,2}>/g,
-    'this comment is mistyped, so its text is public. Write it as <!-- … -->',
-  ],
-  [
-    new RegExp(
-      `^[ \\t>]*:{3,}[ \\t]*(?:\\{[ \\t]*\\.?)?${CLASS_NAME}(?![\\w-])|` +
-        `<[a-z]+\\s[^<>]{0,200}?\\bclass=["'](?:[\\w -]{0,200} )?${CLASS_NAME}[ "']|` +
-        `\\{:?[ \\t]*\\.${CLASS_NAME}[ \\t]*\\}|<${CLASS_NAME}>[ \\t]*$`,
-      'gim',
-    ),
+    RE_PRIVATE_CLASS,
     'this class or tag hides nothing, so its content is public. Use the class hidden, or notes for speaker notes',
   ],
   [
-    // A callout of the type `secret` can be about secrets.
-    new RegExp(`^[ \\t>]*(?:\\[!|[!?]{3}\\+?[ \\t]+)(?!secret\\b)(?:${CLASS_NAME}|hidden)(?![\\w-])`, 'gim'),
+    RE_PRIVATE_CALLOUT,
     'this callout hides nothing, so its text is public. To make it speaker notes, start it with "Speaker notes:"',
   ],
-  [
-    /^[ \t>]*\\begin\{solution(?:or\w+|box)?\}|\\ifprintanswers\b/gm,
-    'this LaTeX solution is public. To hide it, use \\begin{comment} … \\end{comment}',
-  ],
+  [RE_LATEX_SOLUTION, 'this LaTeX solution is public. To hide it, use \\begin{comment} … \\end{comment}'],
 ]
 
 /** A kramdown attribute list. One that has hidden its text is masked with it. */
@@ -78,37 +90,6 @@ export interface SourceLayers {
   comments: Span[]
 }
 
-/** `silde: hide` or `slide; skip`. */
-function hasMistypedPrefix(words: string): boolean {
-  const prefix = RE_HIDING_AFTER_WORD.exec(words)?.[1]
-  return prefix !== undefined && leven(prefix.toLowerCase(), 'slide') <= 2 && !isHidingDirective(words)
-}
-
-function describeComment(content: string): string | undefined {
-  // `<!-- note: -->` is an empty speaker note, and the parser of directives reports its own problems.
-  if (content.length > MAX_MARKER_LENGTH || /^<!--\s*(?:note|slide):/.test(content)) return undefined
-
-  const words = content.replace(/^\P{L}+|\P{L}+$/gu, '')
-  if (RE_RANGE_COMMENT.test(words) || RE_HIDING_COMMENT.test(words) || hasMistypedPrefix(words))
-    return `this comment doesn't hide the text around it. ${HIDING_FIX}`
-
-  const isDisabledDirective = content.includes('<!--', 1)
-  return !isDisabledDirective && isHidingDirective(words.replace(/^comment\P{L}+/u, '')) ? OTHER_SYNTAX : undefined
-}
-
-/** Code is published without the comments of a diagram and the `#|` options of a chunk. */
-function findStrippedMarkers({ unhidden, codeBlocks }: SourceLayers): number[] {
-  return codeBlocks.flatMap(({ start, end }) => {
-    const code = unhidden.slice(start, end)
-    const opening = RE_DIAGRAM_FENCE.test(code) ? '%' : RE_CHUNK_FENCE.test(code) ? '#|' : undefined
-    if (!opening) return []
-
-    return findMarkers(code)
-      .filter(({ offset, isExempt }) => !isExempt && code.startsWith(opening, offset))
-      .map(({ offset }) => start + offset)
-  })
-}
-
 /**
  * Lines count from 0.
  * @param text Markdown
@@ -118,11 +99,10 @@ function findStrippedMarkers({ unhidden, codeBlocks }: SourceLayers): number[] {
 export function findNearMisses(text: string, written: string, layers: SourceLayers): Leak[] {
   const { markup, comments } = layers
   const lineAt = createLineLookup(text)
-  const writtenLines = written.split('\n')
 
-  const inComments = comments.flatMap(({ start, end }) => {
-    const message = describeComment(text.slice(start, end))
-    return message ? { line: lineAt(start), message } : []
+  const inComments = comments.flatMap(comment => {
+    const message = describeComment(readSpan(text, comment))
+    return message ? { line: lineAt(comment.start), message } : []
   })
   const inMarkup = MARKUP.flatMap(([pattern, message]) =>
     Array.from(markup.matchAll(pattern), ({ index }) => ({ line: lineAt(index), message })),
@@ -130,13 +110,61 @@ export function findNearMisses(text: string, written: string, layers: SourceLaye
   const inAttributes = [...markup.matchAll(RE_ATTRIBUTE_LIST)]
     .filter(([, attributes = '']) => hasHidingAttribute(attributes))
     .map(({ index }) => ({ line: lineAt(index), message: UNUSED_ATTRIBUTE }))
-  const commentLines = markup.split('\n').flatMap((converted, line) => {
-    const words = RE_COMMENT_LINE.exec(converted || (writtenLines[line] ?? ''))?.[1]
+
+  const otherLines = [...findCommentLines(markup, written), ...findStrippedMarkers(layers).map(lineAt)]
+  const inOtherSyntax = otherLines.map(line => ({ line, message: OTHER_SYNTAX }))
+
+  return [...inComments, ...inMarkup, ...inAttributes, ...inOtherSyntax]
+}
+
+function describeComment(comment: string): string | undefined {
+  if (comment.length > MAX_MARKER_LENGTH || RE_VALID_DIRECTIVE.test(comment)) return undefined
+
+  const words = comment.replace(RE_DELIMITERS, '')
+  if (looksLikeMarker(words)) return `this comment doesn't hide the text around it. ${HIDING_FIX}`
+
+  // A directive inside another comment was turned off on purpose.
+  if (comment.includes('<!--', 1)) return undefined
+  return isHidingDirective(words.replace(RE_COMMENT_KEYWORD, '')) ? OTHER_SYNTAX : undefined
+}
+
+function looksLikeMarker(words: string): boolean {
+  if ([RE_RANGE_COMMENT, RE_HIDING_COMMENT, RE_SOLUTION_COMMENT].some(pattern => pattern.test(words))) return true
+
+  // `silde: hide` or `slide; skip`.
+  const [, prefix] = RE_HIDING_AFTER_WORD.exec(words) ?? []
+  if (prefix === undefined || isHidingDirective(words)) return false
+  return leven(prefix.toLowerCase(), 'slide') <= MAX_PREFIX_TYPOS
+}
+
+/** Finds the lines that have a directive in the comment syntax of another language. */
+function findCommentLines(markup: string, written: string): number[] {
+  const writtenLines = written.split('\n')
+
+  return markup.split('\n').flatMap((converted, line) => {
+    // The conversion empties such a line if it knows the syntax.
+    const [, words] = RE_COMMENT_LINE.exec(converted || (writtenLines[line] ?? '')) ?? []
     return words && isHidingDirective(words) ? line : []
   })
-  const otherLines = [...commentLines, ...findStrippedMarkers(layers).map(lineAt)]
+}
 
-  return [...inComments, ...inMarkup, ...inAttributes, ...otherLines.map(line => ({ line, message: OTHER_SYNTAX }))]
+/** Finds the markers that disappear from code without hiding it. */
+function findStrippedMarkers({ unhidden, codeBlocks }: SourceLayers): number[] {
+  return codeBlocks.flatMap(block => {
+    const code = readSpan(unhidden, block)
+    const opening = getStrippedOpening(code)
+    if (!opening) return []
+
+    return findMarkers(code)
+      .filter(({ offset, isExempt }) => !isExempt && code.startsWith(opening, offset))
+      .map(({ offset }) => block.start + offset)
+  })
+}
+
+/** Code is published without the comments of a diagram and the options of a chunk. */
+function getStrippedOpening(code: string): string | undefined {
+  if (RE_DIAGRAM_FENCE.test(code)) return '%'
+  return RE_CHUNK_FENCE.test(code) ? '#|' : undefined
 }
 
 /** Drops the near misses whose text, the block at or below their line, is private anyway. */
@@ -149,13 +177,16 @@ export function filterPublicMisses(
   if (nearMisses.length === 0) return []
 
   const isPublicLine: boolean[] = []
-  for (const [index, { nodes, position }] of blocks.entries()) {
-    if (!position || nodes.every(isBlank)) continue
+  for (const [index, block] of blocks.entries()) {
+    if (!block.position || isBlankBlock(block)) continue
 
-    const last = position.end.line + bodyLine - 1
+    const last = block.position.end.line + bodyLine - 1
     while (isPublicLine.length <= last) isPublicLine.push(isPublic(index))
     // The blocks of an included file share a line.
     isPublicLine[last] ||= isPublic(index)
   }
-  return nearMisses.filter(({ line }) => isPublicLine[line] ?? isPublicLine.at(-1) ?? true)
+
+  // Below the last block, a near miss is about that block.
+  const isEndPublic = isPublicLine.at(-1) ?? true
+  return nearMisses.filter(({ line }) => isPublicLine[line] ?? isEndPublic)
 }

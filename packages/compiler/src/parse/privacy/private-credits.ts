@@ -1,6 +1,6 @@
 import type { SourceBlock } from './source-block.ts'
 import { listCredits, removeCredit } from '../../model/slide-credits.ts'
-import { getHeadingDepth, isBlank } from './source-block.ts'
+import { getHeadingDepth, hasBodyText, hasPrivateNode } from './source-block.ts'
 
 export function removeBlockCredits(block: SourceBlock): SourceBlock {
   if (listCredits(block).length === 0) return block
@@ -16,22 +16,20 @@ export function removeBlockCredits(block: SourceBlock): SourceBlock {
 function splitIntoParts(blocks: SourceBlock[]): SourceBlock[][] {
   const parts: SourceBlock[][] = [[]]
   for (const block of blocks) {
-    if (getHeadingDepth(block) > 0 || block.directives.some(directive => directive.break || directive.end))
-      parts.push([])
+    const hasBreak = block.directives.some(directive => directive.break || directive.end)
+    if (hasBreak || getHeadingDepth(block) > 0) parts.push([])
     parts.at(-1)!.push(block)
   }
   return parts
 }
 
-function hasContent(block: SourceBlock): boolean {
-  return getHeadingDepth(block) === 0 && !block.nodes.every(isBlank)
-}
-
 /** Whether a credit is for only private content: the next block with `this`, and otherwise its whole part. */
 function creditsPrivateContent(block: SourceBlock, part: SourceBlock[]): boolean {
   return listCredits(block).some(({ nthSlide }) => {
-    const content = nthSlide ? part.slice(part.indexOf(block)).filter(hasContent).slice(0, 1) : part.filter(hasContent)
-    return content.length > 0 && content.every(({ nodes }) => nodes.some(({ data }) => data?.private))
+    const credited = nthSlide
+      ? part.slice(part.indexOf(block)).filter(hasBodyText).slice(0, 1)
+      : part.filter(hasBodyText)
+    return credited.length > 0 && credited.every(hasPrivateNode)
   })
 }
 

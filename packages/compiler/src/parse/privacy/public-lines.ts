@@ -2,9 +2,10 @@ import type { BodyTree } from '../directives/create-source-blocks.ts'
 import type { ClassifiedSource } from './classify.ts'
 import type { SourceBlock } from './source-block.ts'
 import { createSourceBlocks } from '../directives/create-source-blocks.ts'
+import { findHiddenBlocks } from './hidden-sections.ts'
 import { restoreConvertedLines } from './restore-converted-lines.ts'
-import { getHeadingDepth, isBlank } from './source-block.ts'
-import { findHiddenBlocks, flagSkippedBlocks } from './visibility.ts'
+import { flagSkippedBlocks } from './skipped-blocks.ts'
+import { getHeadingDepth, hasBodyText, hasPrivateNode } from './source-block.ts'
 
 /** Returns the public text of each line of Markdown, for the features that copy text out of its context. */
 export type PublicLinesReader = (markdown: string) => string[]
@@ -14,16 +15,19 @@ function splitAtHeadings(blocks: SourceBlock[]): SourceBlock[][] {
   return starts.map((start, index) => blocks.slice(start, starts[index + 1]))
 }
 
-/** Which text a `slide: this, hide` covers isn't known before layout, so all of its section counts. */
 function findPrivateBlocks(section: SourceBlock[], next: SourceBlock | undefined): SourceBlock[] {
-  const depth = getHeadingDepth(section[0]!)
-  const content = section.filter(block => !getHeadingDepth(block) && !block.nodes.every(isBlank))
-  const hasHiddenSlide = section.some(({ slideDirectives }) => slideDirectives.some(({ hide }) => hide))
-  const found = content.filter(({ nodes }) => hasHiddenSlide || nodes.some(({ data }) => data?.private))
+  const content = section.filter(hasBodyText)
+  // A heading stays public as long as any text below it may be.
+  const hasSubsections = next !== undefined && getHeadingDepth(next) > getHeadingDepth(section[0]!)
+  const wholeSection = hasSubsections ? content : section
 
-  const isAllPrivate = hasHiddenSlide || (found.length > 0 && found.length === content.length)
-  const hasSubsections = next !== undefined && getHeadingDepth(next) > depth
-  return isAllPrivate && !hasSubsections ? section : found
+  // Which text a `slide: this, hide` covers isn't known before layout, so all of it counts.
+  const hasHiddenSlide = section.some(({ slideDirectives }) => slideDirectives.some(({ hide }) => hide))
+  if (hasHiddenSlide) return wholeSection
+
+  const skipped = content.filter(hasPrivateNode)
+  const isAllSkipped = skipped.length > 0 && skipped.length === content.length
+  return isAllSkipped ? wholeSection : skipped
 }
 
 export function listPublicLines(classified: ClassifiedSource, body: BodyTree): string[] {

@@ -20,21 +20,32 @@ export function findRangeMarkers(text: string): RangeMarkers {
   if (!text.includes('<!--')) return markers
 
   const open: HiddenSpan[] = []
-
   for (const comment of scanSource(text).comments.html) {
     const source = repairComments(readSpan(text, comment))
     if (source === RANGE_START) {
+      // Until its end marker is found, a range hides the rest of the file.
       const range = { start: comment.start, end: text.length, unclosed: source }
       open.push(range)
       markers.ranges.push(range)
-    } else if (source === RANGE_END && open.length > 0) {
-      Object.assign(open.pop()!, { end: comment.end, unclosed: undefined })
-    } else {
-      markers.otherComments.push(comment)
-      if (source === RANGE_END) markers.strayEnds.push(comment)
+      continue
     }
+
+    const range = source === RANGE_END ? open.pop() : undefined
+    if (range) {
+      range.end = comment.end
+      range.unclosed = undefined
+      continue
+    }
+
+    markers.otherComments.push(comment)
+    if (source === RANGE_END) markers.strayEnds.push(comment)
   }
   return markers
+}
+
+/** Replaces the range markers with spaces. */
+export function blankMarkers(text: string): string {
+  return [RANGE_START, RANGE_END].reduce((rest, marker) => rest.replaceAll(marker, ' '.repeat(marker.length)), text)
 }
 
 /** Pairs the markers in a part of a file, where the other marker of a range may be outside. */

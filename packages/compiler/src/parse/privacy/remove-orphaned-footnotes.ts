@@ -12,22 +12,24 @@ export function removePrivateFootnotes(blocks: RootContent[], { classified }: Bo
 export function removeOrphanedFootnotes(blocks: RootContent[], removedReferences: string[]): RootContent[] {
   if (removedReferences.length === 0) return blocks
 
-  const references = new Map(
-    findDefinitions(blocks).flatMap(definition =>
-      definition.type === 'footnoteDefinition'
-        ? [[definition.identifier, findFootnoteReferences(definition)] as const]
-        : [],
-    ),
-  )
-  const follow = (labels: string[]) => {
-    const reached = new Set(labels)
-    for (const label of reached) references.get(label)?.forEach(next => reached.add(next))
-    return reached
-  }
+  const footnotes = findDefinitions(blocks).filter(({ type }) => type === 'footnoteDefinition')
+  const references = new Map(footnotes.map(footnote => [footnote.identifier, findFootnoteReferences(footnote)]))
+  const candidates = followReferences(removedReferences, references)
 
-  const candidates = follow(removedReferences)
-  const used = follow(removeFootnotes(blocks, label => candidates.has(label)).flatMap(findFootnoteReferences))
+  // A candidate stays if the rest of the text needs it too.
+  const rest = removeFootnotes(blocks, label => candidates.has(label))
+  const used = followReferences(rest.flatMap(findFootnoteReferences), references)
   return removeFootnotes(blocks, label => candidates.has(label) && !used.has(label))
+}
+
+/** Returns the labels, and all that their footnotes lead to. */
+function followReferences(labels: string[], references: Map<string, string[]>): Set<string> {
+  const reached = new Set(labels)
+  // The loop also visits the labels that it adds.
+  for (const label of reached) {
+    for (const next of references.get(label) ?? []) reached.add(next)
+  }
+  return reached
 }
 
 /** Finds link and footnote definitions at any depth, apart from those inside a footnote. */

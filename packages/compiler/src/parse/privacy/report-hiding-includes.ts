@@ -35,11 +35,10 @@ function listOwnBlocks({ owner, blocks }: DirectiveScope): SourceBlock[] {
   return blocks.filter(({ includePath = '' }) => includePath.startsWith(owner.includePath ?? ''))
 }
 
-/** Public text can still use a hidden definition. */
 function hasPublicContent({ nodes }: SourceBlock): boolean {
-  return nodes.some(
-    node => !isBlank(node) && !node.data?.private && node.type !== 'definition' && node.type !== 'footnoteDefinition',
-  )
+  // Public text can still use a hidden definition.
+  const content = nodes.filter(({ type }) => type !== 'definition' && type !== 'footnoteDefinition')
+  return content.some(node => !isBlank(node) && !node.data?.private)
 }
 
 /** Returns `lines 9-11 and line 3 of part.md`. */

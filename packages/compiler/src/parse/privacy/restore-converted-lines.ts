@@ -23,21 +23,33 @@ export function restoreConvertedLines(publicLines: string[], { conversion }: Cla
   const before = conversion.before.split('\n')
   const after = conversion.after.split('\n')
   const restored = [...publicLines]
+  const isPublic = (line: number) => publicLines[line] === after[line]
 
   for (const group of groupChangedLines(before, after)) {
-    const isPublic = (line: number) => publicLines[line] === after[line]
     const isGroupPublic = group.every(isPublic) && group.some(line => after[line])
-    const words = new Set(group.flatMap(line => listWords(after[line])))
+    const groupWords = new Set(group.flatMap(line => listWords(after[line])))
 
     for (const line of group) {
-      const text = before[line]!
-      const written = listWords(text)
-      const converted = listWords(after[line])
-      const isInPlace = converted.length > 0 && converted.every(word => written.includes(word))
-      // The conversion also removes comments, which stay private.
-      const isKept = Boolean(after[line]) || RE_OPTION.test(text) || written.every(word => words.has(word))
-      if ((isInPlace && isPublic(line)) || (isKept && isGroupPublic)) restored[line] = text
+      const written = before[line] ?? ''
+      const converted = after[line] ?? ''
+      // Text that may have moved to another line is public only if its whole group is.
+      const isPublicInPlace = isPublic(line) && isConvertedInPlace(written, converted)
+      const isPublicInGroup = isGroupPublic && survivesConversion(written, converted, groupWords)
+      if (isPublicInPlace || isPublicInGroup) restored[line] = written
     }
   }
   return restored
+}
+
+/** Whether a converted line has words, and all of them were written in that line. */
+function isConvertedInPlace(written: string, converted: string): boolean {
+  const writtenWords = listWords(written)
+  const convertedWords = listWords(converted)
+  return convertedWords.length > 0 && convertedWords.every(word => writtenWords.includes(word))
+}
+
+/** The conversion also removes comments, which stay private. */
+function survivesConversion(written: string, converted: string, groupWords: Set<string>): boolean {
+  if (converted !== '' || RE_OPTION.test(written)) return true
+  return listWords(written).every(word => groupWords.has(word))
 }

@@ -21,9 +21,12 @@ export interface SourceBlock {
   speakerNotes: RootContent[]
 }
 
+const RE_HEADING_TAG = /^\s*<h([1-6])[\s>]/i
+const RE_CONTENT = new RegExp(`[^\\s${SENTINEL_RANGE}]`)
+
 /** Returns 0 if the block is not a heading. */
 export function getHeadingDepth({ nodes: [node] }: Pick<SourceBlock, 'nodes'>): number {
-  if (node?.type === 'html') return Number(/^\s*<h([1-6])[\s>]/i.exec(node.value)?.[1] ?? 0)
+  if (node?.type === 'html') return Number(RE_HEADING_TAG.exec(node.value)?.[1] ?? 0)
   return node?.type === 'heading' ? node.depth : 0
 }
 
@@ -32,12 +35,28 @@ export function isIncludedBy({ includePath = '' }: SourceBlock, { includePath: p
   return includePath !== parent && includePath.startsWith(parent)
 }
 
-const RE_CONTENT = new RegExp(`[^\\s${SENTINEL_RANGE}]`)
+/** Whether no blank line is between two blocks. */
+export function touchesNextBlock(block: SourceBlock, next: SourceBlock | undefined): boolean {
+  return next?.position?.start.line === (block.position?.end.line ?? 0) + 1
+}
+
+/** Whether a block has content and is not a heading. */
+export function hasBodyText(block: SourceBlock): boolean {
+  return getHeadingDepth(block) === 0 && !isBlankBlock(block)
+}
+
+export function isBlankBlock({ nodes }: SourceBlock): boolean {
+  return nodes.every(isBlank)
+}
 
 export function isBlank(node: Nodes): boolean {
   if (node.type === 'html') return removeHtmlComments(node.value).trim() === ''
   if (node.type === 'text') return !RE_CONTENT.test(node.value)
   return node.type === 'thematicBreak' || (node.type === 'paragraph' && node.children.every(isBlank))
+}
+
+export function hasPrivateNode({ nodes }: SourceBlock): boolean {
+  return nodes.some(({ data }) => data?.private)
 }
 
 export function flagPrivate(node: RootContent): RootContent {

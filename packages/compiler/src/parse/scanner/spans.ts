@@ -23,6 +23,8 @@ export const MASK = '\uFFFC'
 
 export const RE_NEXT_HEADING = /\n(?=#{1,6}[ \t])/
 export const RE_BLANK_LINE = /\n(?=[ \t>]*$)/m
+/** Anything but indentation and blockquote markers. */
+export const RE_LINE_CONTENT = /[^\s>]/
 
 export function getSpan({ position }: Nodes): Span {
   return { start: position?.start.offset ?? 0, end: position?.end.offset ?? 0 }
@@ -30,6 +32,12 @@ export function getSpan({ position }: Nodes): Span {
 
 export function readSpan(text: string, { start, end }: Span): string {
   return text.slice(start, end)
+}
+
+/** Tests a sticky pattern at an offset. */
+export function matchesAt(pattern: RegExp, text: string, offset: number): boolean {
+  pattern.lastIndex = offset
+  return pattern.test(text)
 }
 
 /** Sorts spans and merges those that overlap. */

@@ -4,12 +4,9 @@ import type { ApiWrite } from './record-command.ts'
 import type { ClickContext, Statement } from './statement.ts'
 import { resourceTypes } from '#cluster/apiserver'
 import { countReadyPods, getErrorRate, getRootId } from './cluster-state.ts'
-import {
-  describeBlockedEvictions,
-  describePodReports,
-  describePodTurnover,
-  describeScheduling,
-} from './describe-pods.ts'
+import { describePodReports } from './describe-pod-reports.ts'
+import { describeBlockedEvictions, describePodTurnover } from './describe-pod-turnover.ts'
+import { describeScheduling } from './describe-scheduling.ts'
 import {
   describeFinalizedWorkloads,
   describeOutcome,
@@ -18,7 +15,7 @@ import {
   describeWorkloadChanges,
   isRolloutRound,
 } from './describe-workloads.ts'
-import { createStatement, findPodChanges, getLabels } from './statement.ts'
+import { createStatement, describeAll, findPodChanges, getLabels } from './statement.ts'
 
 function describeNodes({ before, after, changes }: ClickContext): Statement[] {
   return changes.flatMap(({ type, id: node, write }): Statement[] => {
@@ -161,7 +158,7 @@ export function describeClick(context: ClickContext): Statement[] {
     ...describeBlockedEvictions(context),
     ...describeOtherWrites(context),
     ...describePodReports(context),
-    ...(isOnlyCleanup && !isRollout && gone.length > 0 ? [createStatement(0, 'gone', { pods: getLabels(gone) })] : []),
+    ...(isOnlyCleanup && !isRollout ? describeAll(gone, 0, 'gone') : []),
     ...decisions.filter(statement => !isByUser(statement)),
     ...describeFinalizedWorkloads(context),
     ...describeScheduling(context).filter(({ priority }) => !(isRound || context.isMerged) || priority === 0),

@@ -85,6 +85,11 @@ export function findPodChanges({ before, after, changes, getLabel }: ClickContex
 
 export const getLabels = (changes: readonly PodChange[]): string[] => changes.map(({ label }) => label)
 
+/** Makes one statement about all the pods, or none if there are none. */
+export function describeAll(changes: readonly PodChange[], priority: number, key: string): Statement[] {
+  return changes.length > 0 ? [createStatement(priority, key, { pods: getLabels(changes) })] : []
+}
+
 /** Makes one statement for each group of pods with the same key, so that none is given another's cause. */
 export function describeGroups(
   changes: readonly PodChange[],

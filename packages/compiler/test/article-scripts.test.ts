@@ -65,6 +65,14 @@ describe('opting in', () => {
     expect(deck.notices).toMatchObject([{ code: 'script-not-enabled' }])
   })
 
+  it.each(['', '<!-- note: podium-script Hello. -->\n'])('leaves a script in code as it is, beside %j', note => {
+    const example = '<!-- script: An example. -->'
+    const deck = compileText(`${FLAG}${BODY}\n## Toads\n\n${note}\n\`\`\`md\n${example}\n\`\`\`\n`)
+
+    expect(deck.getNote('frogs')).toContain('ZQ')
+    expect(deck.parsed.at(-1)!.content + deck.parsed.at(-2)!.content).toContain(example)
+  })
+
   it('keeps the comments of an included file private', () => {
     const findText = () => `${FLAG}${BODY}`
     const deck = compileText(`${FLAG}<!-- @include: ./part.md -->\n`, { findText })

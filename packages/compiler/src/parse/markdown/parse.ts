@@ -9,8 +9,8 @@ import { measureOverlap, reparseSection } from './reparse-section.ts'
 
 const markdown = unified().use(remarkParse).use(remarkGfm).use(remarkFencesInHtml).use(remarkInlineLimits).freeze()
 
-/** Cache limit in source characters: a few saves of a long article with all its notes. */
-const MAX_CACHED_LENGTH = 500_000
+/** Cache limit in source characters: the longest article allowed, which its own notes must not evict. */
+const MAX_CACHED_LENGTH = 1_250_000
 const cache = new Map<string, Root>()
 let cachedLength = 0
 

@@ -27,6 +27,8 @@ const RE_MISSPELLED_SCRIPT = /<!--\s*(?!script(?: for [\w./-]+)?:)(?:[Ss]cript|S
 /** It captures an arrow that has text after it on its line. */
 const RE_DELIMITER = /<!--|(-->)(?=[ \t]*(?!<!--)\S)|-->/g
 const RE_BLANK_LINE = /\n[ \t]*\n/
+const NOTE_OPENING = `<!-- note: ${SCRIPT_LABEL}`
+const RE_NOTE_OPENING = new RegExp(NOTE_OPENING, 'y')
 
 /** Maps each comment's start to its end. As in a note, comments nest, and an arrow within a line doesn't end one. */
 function mapCommentEnds(text: string, opening: RegExp): Map<number, number> {
@@ -57,8 +59,10 @@ function mapCommentEnds(text: string, opening: RegExp): Map<number, number> {
 
 /** Lists the closed `script:` comments outside code and other comments, with or without the flag, even on hidden slides. */
 export function findScripts(text: string, opening = RE_OPENING): ScriptComment[] {
-  if (!/<!--\s*script/.test(text)) return []
+  return /<!--\s*script/.test(text) ? findComments(text, opening) : []
+}
 
+function findComments(text: string, opening: RegExp): ScriptComment[] {
   const { code, comments } = scanSource(text)
   const ends = mapCommentEnds(maskSpans(text, code.blocks), opening)
   const getLine = createLineLookup(text)
@@ -82,10 +86,25 @@ export function findScripts(text: string, opening = RE_OPENING): ScriptComment[]
 
 /** Rewrites each script as a labelled `note:`, so that every rule for private notes applies to it. Keeps line numbers. */
 export function convertScriptsToNotes(text: string, opening = RE_OPENING): string {
-  const edits = findScripts(text, opening).map(({ start, pictureId }) => ({
+  const candidates = Array.from(text.matchAll(new RegExp(opening.source, 'g')), match => ({
+    start: match.index,
+    pictureId: match[1],
+  }))
+  if (candidates.length === 0) return text
+
+  // Usually every candidate is a script. Checking that in the result saves a parse, because later passes read it too.
+  const converted = labelScripts(text, candidates)
+  const hasOwnLabel = text.includes(NOTE_OPENING)
+  if (!hasOwnLabel && findComments(converted, RE_NOTE_OPENING).length === candidates.length) return converted
+
+  return labelScripts(text, findScripts(text, opening))
+}
+
+function labelScripts(text: string, scripts: Pick<ScriptComment, 'start' | 'pictureId'>[]): string {
+  const edits = scripts.map(({ start, pictureId }) => ({
     start,
     end: text.indexOf(':', start) + 1,
-    replacement: `<!-- note: ${SCRIPT_LABEL}${pictureId ? `=${pictureId}` : ''} `,
+    replacement: `${NOTE_OPENING}${pictureId ? `=${pictureId}` : ''} `,
   }))
   return applyEdits(text, edits)
 }
@@ -103,6 +122,9 @@ export function findIgnoredScript(text: string, hasScripts = false, opening = RE
       'this script: comment is private, so no output has it. To make all of them speaker notes, add "script: true" to the front matter'
     return script && { line: script.line, message }
   }
+
+  // Finding code parses the text.
+  if (!RE_MISSPELLED_SCRIPT.test(text)) return undefined
 
   const offset = maskCode(text).search(RE_MISSPELLED_SCRIPT)
   const message =

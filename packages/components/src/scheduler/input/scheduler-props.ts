@@ -11,9 +11,9 @@ interface Manifest {
 /** The props of `<SchedulerDecision>` that make up its scene's input. */
 export const SCHEDULER_PROPS = {
   /**
-   * Up to 50 nodes, such as a file with the output of `kubectl get nodes -o yaml`. The short form has `name`, `cpu`
-   * and `memory`, and optionally `requested`, `taints`, `labels` and resources such as `nvidia.com/gpu`. Defaults to
-   * snippets/nodes.yaml.
+   * Up to 50 nodes, such as a file with the output of `kubectl get nodes -o yaml`. The slide draws five, including the
+   * winner. The short form has `name`, `cpu` and `memory`, and optionally `requested`, `taints`, `labels` and resources
+   * such as `nvidia.com/gpu`. Defaults to snippets/nodes.yaml.
    */
   nodes: [String, Object, Array] as PropType<string | Manifest | (string | Manifest | NodeInput)[]>,
   /**
@@ -27,7 +27,10 @@ export const SCHEDULER_PROPS = {
    * `name` and `node`, and optionally `cpu`, `memory`, other resources, `labels`, `priority` and `affinity`.
    */
   pods: [String, Object, Array] as PropType<string | Manifest | (string | Manifest | RunningPodInput)[]>,
-  /** With `false`, skips the weighted totals and the next replica if free resources alone explain the choice. */
+  /**
+   * Adds a table of filters and scores. On by default if you pass `captions`. An explicit `false` also skips the step
+   * with the totals if free resources alone explain the choice. Has no effect with `commands`.
+   */
   // Without a default, Vue would turn a missing boolean into false.
   points: { type: Boolean, default: undefined },
   /**

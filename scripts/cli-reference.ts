@@ -1,4 +1,5 @@
 /** Generates docs/reference/cli.md from the command definitions, and diagnostics.md from the codes. */
+import type { DiagnosticCode } from '#compiler'
 import type { Command } from '../packages/cli/src/define-subcommand.ts'
 import type { HelpRow } from '../packages/cli/src/help.ts'
 import { writeFile } from 'node:fs/promises'
@@ -14,13 +15,15 @@ const INTRODUCTION = `<!-- Generated from packages/cli/src/commands by "npm run 
 
 # CLI reference
 
-In a project, run \`npx podium <command>\`. \`podium help <command>\` has more examples.`
+In a project, run \`npx podium <command>\`. \`podium help <command>\` has more examples.
+
+Without an article, \`present\`, \`build\`, \`export\`, \`check\` and \`deck\` use the decks of your
+[project config](#project-config), or else the Kubernetes talk.`
 
 /** Replaces the notes of `podium help check`, which can show neither a link nor a code block. */
-const CHECK_NOTES = `\`--omitted\` lists only public text and code. For an outline, it lists what no slide cites. See also
-[what is checked in an outline](../guide/outlines.md#check-it).
+const CHECK_NOTES = `\`--omitted\` lists only public text and code. For an outline, it lists what no slide cites.
 
-With \`--json\`, an article with a missing image prints the following, shortened here to its first slide:
+\`--json\` prints the following, shortened here to one slide:
 
 \`\`\`json
 {
@@ -53,23 +56,34 @@ With \`--json\`, an article with a missing image prints the following, shortened
 - With \`--omitted\`, a deck adds \`omitted\`. Its entries have \`file\`, \`section\`, \`excerpt\`, \`words\`, \`isPartial\` and,
   except in an imported document, \`line\`.`
 
+/** The page shows these instead of a command's notes. Most are links, because a guide already has the same text. */
+const REPLACED_NOTES: Record<string, string> = {
+  outline: 'See [Outlines](../guide/outlines.md). Every command accepts an outline in place of the article.',
+  export: 'See [Exporting](../guide/exporting.md).',
+  check: CHECK_NOTES,
+  cluster: 'See [what the simulator supports](simulator.md).',
+  recording: 'See [Show a real cluster](../guide/real-clusters.md).',
+}
+
+/** The help repeats this for each command that takes an article. The page explains it once, in its introduction. */
+const ARTICLE_DEFAULT = ' (default: the decks of your deck.config.ts, or the Kubernetes talk)'
+
 const CONVENTIONS = `\`--out\` and \`--out-dir\` are aliases of \`--output\`, and \`--language\` is an alias of \`--lang\`.
 
 ## Errors and exit codes
 
-Errors and warnings go to stderr, one per line. Warnings are sorted by file and line.
+Errors and warnings go to stderr, one per line.
 
 \`\`\`text
 talk.md:12: warning: image flow.png not found. Add the file, or fix the path
-error: unknown option "--minuts". Did you mean --minutes?
 \`\`\`
 
-The exit code is 1 after an error, and 0 otherwise. With \`--strict\`, a warning counts as an error.
+The exit code is 1 after an error, and 0 otherwise.
 
 ## Project config
 
-If the working directory has a [\`deck.config.ts\`](config.md), commands without an article use its decks instead of the Kubernetes
-talk. An article that the config lists also gets its settings when you name it on the command line.
+Commands read the [\`deck.config.ts\`](config.md) in the working directory. An article that it lists also gets its settings when
+you name it on the command line.
 
 \`present\` shows the first deck, or the one that \`--lang\` selects. \`build\` and \`export\` take one deck per language.
 The config's \`output\` key applies only to \`podium deck\`.`
@@ -90,7 +104,8 @@ function formatOptions(rows: readonly HelpRow[]): string {
 
 function listArguments(command: Command): HelpRow[] {
   const { positionals, options } = describeCommand(command)
-  return [...positionals, ...options]
+  const positionalRows = positionals.map(([term, text]): HelpRow => [term, text.replace(ARTICLE_DEFAULT, '')])
+  return [...positionalRows, ...options]
 }
 
 function isSameRow(first: HelpRow, second: HelpRow): boolean {
@@ -117,12 +132,13 @@ function formatCommand(command: Command, sharedOptions: readonly HelpRow[]): str
   const rows = listArguments(command)
   const sharedRows = rows.filter(row => sharedOptions.some(option => isSameRow(row, option)))
   const ownRows = rows.filter(row => !sharedRows.includes(row))
+  const notes = REPLACED_NOTES[command.name] ?? command.notes.join('\n\n')
 
   return [
     `## podium ${command.name}`,
     `${COMMANDS[command.name]!.description}.${aliases.map(alias => ` Alias: \`podium ${alias}\`.`).join('')}`,
     ...command.examples.slice(0, 1).map(([line]) => `\`\`\`sh\n${line}\n\`\`\``),
-    ...(command.name === 'check' ? [CHECK_NOTES] : command.notes),
+    notes,
     formatOptions(ownRows),
     formatSharedOptionNames(sharedRows),
   ]
@@ -155,25 +171,105 @@ const DIAGNOSTICS_INTRODUCTION = `<!-- Generated from diagnostic-codes.ts by "np
 \`podium check --json\` gives each error, warning and notice a \`code\`. Messages may be reworded, but codes stay the same.
 An error always fails the command, a warning only with \`--strict\`, and a notice never.`
 
+const OUTLINE_PREFIX = 'Outline: '
+
+interface CodeGroup {
+  codes: readonly DiagnosticCode[]
+  meaning: string
+}
+
+/** Codes whose names already say how they differ share one row. */
+const CODE_GROUPS: readonly CodeGroup[] = [
+  {
+    codes: ['bibliography-not-loaded', 'font-not-loaded', 'image-not-loaded'],
+    meaning: 'The file is missing or unusable',
+  },
+  {
+    codes: ['caption-count', 'note-clicks', 'scene-clicks-changed', 'script-clicks'],
+    meaning: 'Captions or `[click]` markers don’t match the slide’s clicks',
+  },
+  {
+    codes: ['code-shortened', 'scene-text-cut', 'text-shortened'],
+    meaning: 'Code, a caption or other text doesn’t fit on the slide',
+  },
+  {
+    codes: ['diagram-as-code', 'scene-as-code'],
+    meaning: 'The slide shows the block’s source instead of a picture',
+  },
+  {
+    codes: ['html-omitted', 'template-tag-omitted'],
+    meaning: 'Markup that slides can’t show is left out',
+  },
+  {
+    codes: [
+      'invalid-article',
+      'invalid-config',
+      'invalid-directive',
+      'invalid-exercise',
+      'invalid-formula',
+      'invalid-prop',
+      'invalid-scene',
+    ],
+    meaning: 'That part of your input is invalid. The message says why',
+  },
+  {
+    codes: ['section-moved', 'section-renamed'],
+    meaning: '`hide:` or `slide: after` depends on a section that the Kubernetes talk has since moved or replaced',
+  },
+  {
+    codes: ['unclosed-code-block', 'unclosed-comment'],
+    meaning: 'The closing fence or marker is missing',
+  },
+  {
+    codes: ['unknown-citation', 'unknown-prop', 'unknown-section', 'unknown-tag'],
+    meaning: 'A key, name or ID matches nothing that Podium can use',
+  },
+  {
+    codes: [
+      'code-not-in-source',
+      'figure-not-in-source',
+      'formula-not-in-source',
+      'name-not-in-source',
+      'number-not-in-source',
+      'quote-not-in-source',
+    ],
+    meaning: 'A fact on a slide fails [the check](../guide/outlines.md#check-it)',
+  },
+  {
+    codes: ['labels-not-checked', 'number-in-drawing'],
+    meaning: 'A picture has labels or a number that only a figure of the cited passage could confirm',
+  },
+]
+
+function isOutlineCode(code: DiagnosticCode): boolean {
+  return DIAGNOSTIC_CODES[code].startsWith(OUTLINE_PREFIX)
+}
+
+function findGroup(code: DiagnosticCode): CodeGroup {
+  const group = CODE_GROUPS.find(({ codes }) => codes.includes(code))
+  if (group) return group
+
+  const meaning = DIAGNOSTIC_CODES[code].replace(OUTLINE_PREFIX, '')
+  return { codes: [code], meaning: meaning.replace(/^./, first => first.toUpperCase()) }
+}
+
+function formatCodes(codes: readonly DiagnosticCode[]): string {
+  const groups = [...new Set(codes.map(findGroup))]
+  const rows = groups.map((group): HelpRow => [group.codes.map(code => `\`${code}\``).join(', '), group.meaning])
+  return formatTable(['Code', 'Meaning'], rows)
+}
+
 export function renderDiagnosticsReference(): string {
-  const prefix = 'Outline: '
-  const rows = Object.entries(DIAGNOSTIC_CODES).map(([code, meaning]): HelpRow => [`\`${code}\``, meaning])
-  const outlineRows = rows.flatMap(([code, meaning]): HelpRow[] =>
-    meaning.startsWith(prefix)
-      ? [[code, meaning.slice(prefix.length).replace(/^./, first => first.toUpperCase())]]
-      : [],
-  )
+  const codes = Object.keys(DIAGNOSTIC_CODES) as DiagnosticCode[]
+
   const blocks = [
     DIAGNOSTICS_INTRODUCTION,
     '## Articles and outlines',
-    formatTable(
-      ['Code', 'Meaning'],
-      rows.filter(([, meaning]) => !meaning.startsWith(prefix)),
-    ),
+    formatCodes(codes.filter(code => !isOutlineCode(code))),
     '## Outlines only',
     'See [Outlines](../guide/outlines.md). `source-not-found` is an error. `author-addition`, `figure-unused`, ' +
       '`labels-not-checked`, `number-in-drawing`, `passage-not-covered` and `translation-not-checked` are notices.',
-    formatTable(['Code', 'Meaning'], outlineRows),
+    formatCodes(codes.filter(isOutlineCode)),
   ]
   return `${blocks.join('\n\n')}\n`
 }

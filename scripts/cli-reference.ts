@@ -1,5 +1,4 @@
 /** Generates docs/reference/cli.md from the command definitions, and diagnostics.md from the codes. */
-import type { DiagnosticCode } from '#compiler'
 import type { Command } from '../packages/cli/src/define-subcommand.ts'
 import type { HelpRow } from '../packages/cli/src/help.ts'
 import { writeFile } from 'node:fs/promises'
@@ -171,105 +170,25 @@ const DIAGNOSTICS_INTRODUCTION = `<!-- Generated from diagnostic-codes.ts by "np
 \`podium check --json\` gives each error, warning and notice a \`code\`. Messages may be reworded, but codes stay the same.
 An error always fails the command, a warning only with \`--strict\`, and a notice never.`
 
-const OUTLINE_PREFIX = 'Outline: '
-
-interface CodeGroup {
-  codes: readonly DiagnosticCode[]
-  meaning: string
-}
-
-/** Codes whose names already say how they differ share one row. */
-const CODE_GROUPS: readonly CodeGroup[] = [
-  {
-    codes: ['bibliography-not-loaded', 'font-not-loaded', 'image-not-loaded'],
-    meaning: 'The file is missing or unusable',
-  },
-  {
-    codes: ['caption-count', 'note-clicks', 'scene-clicks-changed', 'script-clicks'],
-    meaning: 'Captions or `[click]` markers don’t match the slide’s clicks',
-  },
-  {
-    codes: ['code-shortened', 'scene-text-cut', 'text-shortened'],
-    meaning: 'Code, a caption or other text doesn’t fit on the slide',
-  },
-  {
-    codes: ['diagram-as-code', 'scene-as-code'],
-    meaning: 'The slide shows the block’s source instead of a picture',
-  },
-  {
-    codes: ['html-omitted', 'template-tag-omitted'],
-    meaning: 'Markup that slides can’t show is left out',
-  },
-  {
-    codes: [
-      'invalid-article',
-      'invalid-config',
-      'invalid-directive',
-      'invalid-exercise',
-      'invalid-formula',
-      'invalid-prop',
-      'invalid-scene',
-    ],
-    meaning: 'That part of your input is invalid. The message says why',
-  },
-  {
-    codes: ['section-moved', 'section-renamed'],
-    meaning: '`hide:` or `slide: after` depends on a section that the Kubernetes talk has since moved or replaced',
-  },
-  {
-    codes: ['unclosed-code-block', 'unclosed-comment'],
-    meaning: 'The closing fence or marker is missing',
-  },
-  {
-    codes: ['unknown-citation', 'unknown-prop', 'unknown-section', 'unknown-tag'],
-    meaning: 'A key, name or ID matches nothing that Podium can use',
-  },
-  {
-    codes: [
-      'code-not-in-source',
-      'figure-not-in-source',
-      'formula-not-in-source',
-      'name-not-in-source',
-      'number-not-in-source',
-      'quote-not-in-source',
-    ],
-    meaning: 'A fact on a slide fails [the check](../guide/outlines.md#check-it)',
-  },
-  {
-    codes: ['labels-not-checked', 'number-in-drawing'],
-    meaning: 'A picture has labels or a number that only a figure of the cited passage could confirm',
-  },
-]
-
-function isOutlineCode(code: DiagnosticCode): boolean {
-  return DIAGNOSTIC_CODES[code].startsWith(OUTLINE_PREFIX)
-}
-
-function findGroup(code: DiagnosticCode): CodeGroup {
-  const group = CODE_GROUPS.find(({ codes }) => codes.includes(code))
-  if (group) return group
-
-  const meaning = DIAGNOSTIC_CODES[code].replace(OUTLINE_PREFIX, '')
-  return { codes: [code], meaning: meaning.replace(/^./, first => first.toUpperCase()) }
-}
-
-function formatCodes(codes: readonly DiagnosticCode[]): string {
-  const groups = [...new Set(codes.map(findGroup))]
-  const rows = groups.map((group): HelpRow => [group.codes.map(code => `\`${code}\``).join(', '), group.meaning])
-  return formatTable(['Code', 'Meaning'], rows)
-}
-
 export function renderDiagnosticsReference(): string {
-  const codes = Object.keys(DIAGNOSTIC_CODES) as DiagnosticCode[]
-
+  const prefix = 'Outline: '
+  const rows = Object.entries(DIAGNOSTIC_CODES).map(([code, meaning]): HelpRow => [`\`${code}\``, meaning])
+  const outlineRows = rows.flatMap(([code, meaning]): HelpRow[] =>
+    meaning.startsWith(prefix)
+      ? [[code, meaning.slice(prefix.length).replace(/^./, first => first.toUpperCase())]]
+      : [],
+  )
   const blocks = [
     DIAGNOSTICS_INTRODUCTION,
     '## Articles and outlines',
-    formatCodes(codes.filter(code => !isOutlineCode(code))),
+    formatTable(
+      ['Code', 'Meaning'],
+      rows.filter(([, meaning]) => !meaning.startsWith(prefix)),
+    ),
     '## Outlines only',
     'See [Outlines](../guide/outlines.md). `source-not-found` is an error. `author-addition`, `figure-unused`, ' +
       '`labels-not-checked`, `number-in-drawing`, `passage-not-covered` and `translation-not-checked` are notices.',
-    formatCodes(codes.filter(isOutlineCode)),
+    formatTable(['Code', 'Meaning'], outlineRows),
   ]
   return `${blocks.join('\n\n')}\n`
 }

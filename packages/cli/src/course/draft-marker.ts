@@ -78,7 +78,7 @@ function listMarkers(text: string, headerLines: number): DraftMarker[] {
     if (!field) continue
 
     if (isInHeader && resemblesMarker(field)) {
-      // An indented field belongs to another key.
+      // An indented field belongs to another key, and one in a comment may have been turned off.
       markers.push({ text: field.text, line: index + 1, isCertain: isMarker(field) && field.prefix === '' })
     } else if (!isInHeader && isMarker(field) && !RE_INDENTED_CODE.test(line)) {
       // A field in a comment may have been turned off.
@@ -116,7 +116,7 @@ function resemblesMarker({ key, value }: Field): boolean {
   return isPublicKey && isNegative
 }
 
-/** Whether a word has one wrong letter, or the right letters in another order. */
+/** Whether a word has one wrong, missing or extra letter, or the right letters in another order. */
 function isTypo(word: string, meant: string): boolean {
   // These are other words, such as `craft` and `drift`.
   if (word[0] !== meant[0] || word === 'drift') return false

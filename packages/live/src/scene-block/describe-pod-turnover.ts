@@ -22,7 +22,7 @@ export function describePodTurnover(context: ClickContext): Statement[] {
     .filter(({ write }) => write?.by !== 'kubectl')
     .sort((a, b) => a.time - b.time)
 
-  // Two sentences can't give the order if one controller alternates between both.
+  // Two sentences can't give the order if one controller alternates between deleting and creating.
   const alternation = describeAlternation(changes)
   if (alternation) {
     const byUser = [...deletions, ...creations].filter(({ params }) => params.actor === 'kubectl')
@@ -101,8 +101,12 @@ function describeDeletion(
   if (actor === 'garbage-collector' && isCascade(pod, group, context))
     return createStatement(0, 'delete-cascade', { actor, pods })
 
-  const isScaleDown = actor === 'statefulset-controller' && group.length === 1 && hasHighestOrdinal(pod, context.before)
-  return createStatement(0, isScaleDown ? 'delete-highest' : 'delete', { actor, pods })
+  // A StatefulSet starts with its highest ordinal, both when it scales down and in a rolling update.
+  const isSingleStatefulPod = actor === 'statefulset-controller' && group.length === 1
+  if (isSingleStatefulPod && hasHighestOrdinal(pod, context.before))
+    return createStatement(0, 'delete-highest', { actor, pods })
+
+  return createStatement(0, 'delete', { actor, pods })
 }
 
 function describeTaintEviction(group: PodChange[], time: number, { before }: ClickContext): Statement {
@@ -123,7 +127,7 @@ function describeStayingPods(node: string | undefined, { after, getLabel }: Clic
   return pods.length > 0 ? [createStatement(2, 'stays', { pods })] : []
 }
 
-/** Whether all the pods belonged to one ReplicaSet, which has gone with its own owner. */
+/** Whether all the pods belonged to one ReplicaSet, which had an owner and is now gone. */
 function isCascade({ owner }: PodState, group: PodChange[], { before, after }: ClickContext): boolean {
   if (!owner || after.workloads[owner]) return false
 

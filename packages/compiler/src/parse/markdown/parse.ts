@@ -9,7 +9,7 @@ import { measureOverlap, reparseSection } from './reparse-section.ts'
 
 const markdown = unified().use(remarkParse).use(remarkGfm).use(remarkFencesInHtml).use(remarkInlineLimits).freeze()
 
-/** Cache limit in source characters: the longest article allowed, which its own notes must not evict. */
+/** Cache limit in source characters: the longest article allowed (1 MB), with room for its notes. */
 const MAX_CACHED_LENGTH = 1_250_000
 const cache = new Map<string, Root>()
 let cachedLength = 0

@@ -157,7 +157,7 @@ function readComment(text: string, start: number, end: number): Comment {
   const hasOpenFence = fenceCount % 2 === 1
   const isMultiline = comment.includes('\n')
 
-  // Text follows a directive on purpose, but rarely a comment that has its own lines.
+  // A comment that starts a line or spans several usually ends a line too. Text often follows a one-line directive.
   const startsBlock = matchesAt(RE_LINE_START, text, start) && !matchesAt(RE_DIRECTIVE, text, start)
   const endsMidLine = (isMultiline || startsBlock) && !matchesAt(RE_LINE_END, text, end)
 

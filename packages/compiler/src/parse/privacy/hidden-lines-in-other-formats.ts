@@ -93,7 +93,8 @@ const RE_ASCIIDOC_COMMENT_FENCE = /^\/{4,}$/
 /** Comment blocks of Org and AsciiDoc, and Org subtrees marked `COMMENT` or `:noexport:`. */
 function findCommentBlocks(text: string, lines: string[], isCode: CodeLineTest): LineRange[] {
   // In Markdown, `* COMMENT …` is a list item.
-  if (!RE_ORG_KEYWORD.test(text) && !text.includes('////')) return []
+  const mayBeOrgOrAsciidoc = RE_ORG_KEYWORD.test(text) || text.includes('////')
+  if (!mayBeOrgOrAsciidoc) return []
 
   const isAsciidoc = RE_ASCIIDOC_TITLE.test(lines.find(line => line.trim() !== '') ?? '')
   const ranges: LineRange[] = []

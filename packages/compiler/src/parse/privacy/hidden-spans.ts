@@ -105,7 +105,7 @@ const RE_OPEN_ALT_TEXT = /!\[[^\]]*$/
 const RE_OPEN_LINK_TITLE = /\]\([^\s)]+ +"[^"]*$/
 const MAX_LOOKBEHIND = 500
 const RE_LINE_BREAK = /\n[ \t>]*/g
-/** Every marker that hides has one of these. */
+/** Nested text without one of these isn't searched. */
 const RE_MARKER_CHARACTER = /[%{<]|:::/
 
 /** GFM shows these rows, and their table may only be mentioning the delimiters. */

@@ -30,7 +30,7 @@ const RE_RANGE_COMMENT = /^sl\w{2,4}\W+(?:hid(?:e|den)[\W_]*(?:start|begin)|(?:s
 const RE_HIDING_AFTER_WORD = /^(\p{L}+)\s*[:;=,.]\s*(?:this\W+)?(?:hide|skip)(?:\W+(?:start|only))?$/iu
 const MAX_PREFIX_TYPOS = 2
 /** `<!-- note: -->` is an empty speaker note, and the parser of directives reports its own problems. */
-const RE_VALID_DIRECTIVE = /^<!--\s*(?:note|slide):/
+const RE_NOTE_OR_DIRECTIVE = /^<!--\s*(?:note|slide):/
 const RE_DELIMITERS = /^\P{L}+|\P{L}+$/gu
 /** As in Liquid's `{% comment %}`. */
 const RE_COMMENT_KEYWORD = /^comment\P{L}+/u
@@ -118,7 +118,7 @@ export function findNearMisses(text: string, written: string, layers: SourceLaye
 }
 
 function describeComment(comment: string): string | undefined {
-  if (comment.length > MAX_MARKER_LENGTH || RE_VALID_DIRECTIVE.test(comment)) return undefined
+  if (comment.length > MAX_MARKER_LENGTH || RE_NOTE_OR_DIRECTIVE.test(comment)) return undefined
 
   const words = comment.replace(RE_DELIMITERS, '')
   if (looksLikeMarker(words)) return `this comment doesn't hide the text around it. ${HIDING_FIX}`

@@ -26,10 +26,13 @@ function splitIntoParts(blocks: SourceBlock[]): SourceBlock[][] {
 /** Whether a credit is for only private content: the next block with `this`, and otherwise its whole part. */
 function creditsPrivateContent(block: SourceBlock, part: SourceBlock[]): boolean {
   return listCredits(block).some(({ nthSlide }) => {
-    const credited = nthSlide
-      ? part.slice(part.indexOf(block)).filter(hasBodyText).slice(0, 1)
-      : part.filter(hasBodyText)
-    return credited.length > 0 && credited.every(hasPrivateNode)
+    if (nthSlide) {
+      const next = part.slice(part.indexOf(block)).find(hasBodyText)
+      return next !== undefined && hasPrivateNode(next)
+    }
+
+    const content = part.filter(hasBodyText)
+    return content.length > 0 && content.every(hasPrivateNode)
   })
 }
 

@@ -21,7 +21,7 @@ interface Include {
 export function extendHideToIncludes(input: SourceBlock[], { report, bodyLine }: Article): SourceBlock[] {
   const blocks = [...input]
 
-  // The loop sees its own changes, so a directive that it has moved can reach a nested include.
+  // The loop sees its own changes, so it skips the directives of a file that it has flattened.
   for (const [index, owner] of blocks.entries()) {
     const directive = owner.slideDirectives.find(({ hide }) => hide)
     const include = directive && findIncludeBelow(blocks, index, owner)

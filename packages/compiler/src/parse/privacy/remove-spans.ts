@@ -14,7 +14,7 @@ const RE_HEADING_START = /^ {0,3}#/
 /** A line that starts and ends with a tag, or starts with an end tag. */
 const RE_HTML_LINE = /^\s*<[^!]*>$|^\s*<\//
 const RE_LEADING_TAG = /^\s*<[^!]/
-/** Keeps the time linear if one line has many spans. */
+/** Limits the text that `RE_CONTAINER_PREFIX` is tested on. */
 const MAX_PREFIX_LENGTH = 200
 
 /** The text around a span. */
@@ -23,9 +23,9 @@ interface Surroundings {
   lineStart: number
   /** The line breaks inside it, which the result must keep. */
   breakCount: number
-  /** The start of its first line. */
+  /** The text before it in its first line. */
   prefix: string
-  /** The end of its last line. */
+  /** The text after it in its last line. */
   rest: string
   lineAbove: string
   lineBelow: string
@@ -82,7 +82,7 @@ function areAdjacent(text: string, left: HiddenSpan, right: HiddenSpan): boolean
   return RE_ONLY_SPACES.test(text.slice(left.end, right.start))
 }
 
-/** Returns the text before a span in the middle of a line, followed by what takes the span's place. */
+/** For a span that follows text or has a replacement, returns the text before it and what takes its place. */
 function closeGap(before: string, { prefix, rest, breakCount }: Surroundings, replacement = ''): string {
   // Two spaces before a line break would make it a hard break.
   const keptLength = Math.max(before.trimEnd().length, before.lastIndexOf('\n') + 1)

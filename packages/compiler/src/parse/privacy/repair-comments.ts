@@ -95,7 +95,7 @@ function findNestedComments(text: string): TextEdit[] {
   for (const { 0: delimiter, 1: lineStart, 2: lineEnd, index } of text.matchAll(RE_DELIMITER)) {
     if (delimiter.endsWith('<!--')) {
       const start = index + (lineStart?.length ?? 0)
-      // Only one level nests, so that a comment that is never closed can't claim a distant arrow.
+      // Only the two innermost open comments are tracked.
       open = [...open.slice(-1), { start, startsLine: lineStart !== undefined, inner: [] }]
       continue
     }
@@ -133,7 +133,11 @@ function extendOverRanges(comments: Span[], text: string): Span[] {
 /** Whether all of these comments are range markers, with each start followed by its end. */
 function areWholeRanges(comments: Span[], text: string): boolean {
   if (comments.length % 2 === 1) return false
-  return comments.every((comment, index) => getRangeSide(text, comment) === (index % 2 === 0 ? 'start' : 'end'))
+
+  return comments.every((comment, index) => {
+    const expectedSide = index % 2 === 0 ? 'start' : 'end'
+    return getRangeSide(text, comment) === expectedSide
+  })
 }
 
 function getRangeSide(text: string, comment: Span): string | undefined {

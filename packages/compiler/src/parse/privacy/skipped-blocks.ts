@@ -56,7 +56,7 @@ function isSkipped({ nodes, directives }: SourceBlock, isSkipping: boolean): boo
 }
 
 function flagBlock(block: SourceBlock): SourceBlock {
-  // Readers see an answer, so it becomes an ordinary note.
+  // An answer is public, so that of a skipped block becomes an ordinary, private note.
   const speakerNotes = block.speakerNotes.map(node => withData(node, { answer: false }))
   return { ...removeBlockCredits(block), nodes: block.nodes.map(flagPrivate), speakerNotes }
 }

@@ -186,6 +186,18 @@ describe.each(INLINE_MARKERS)('%s', marker => {
   })
 })
 
+const NESTED_COMMENTS = ['%% ZQ %%', '{>> ZQ <<}', '<span hidden>ZQ</span>', '\\iffalse ZQ \\fi', '\n[//]: # (ZQ)\n']
+
+it.each(NESTED_COMMENTS)('%j is removed from an answer, a credit and a speaker note', comment => {
+  for (const directive of ['answer:', 'slide: credit', 'note:']) {
+    const source = createArticle(`Why?\n\n<!-- ${directive} Left ${comment} right. -->`)
+    const outputs = render(source)
+    expectNoLeaks(outputs, source)
+    expect(outputs.deck.text, source).toMatch(/Left\s+right/)
+    expect(outputs.deck.text, source).not.toContain('ZQ')
+  }
+})
+
 describe.each(sampleCases(INLINE_MARKERS))('%s', marker => {
   it('is text inside inline code', () => {
     expect(render(createArticle(`Write \`\` ${marker} \`\` here.`)).texts.readingView).toContain('ZQ')

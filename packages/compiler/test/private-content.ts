@@ -101,6 +101,7 @@ export const INLINE_MARKERS = [
   '<template>ZQ</template>',
   '[ZQ [ZQ]]{.content-hidden}',
   '\\note{ZQ}',
+  '\\iffalse ZQ \\fi',
 ]
 
 /** Files that an article in the matrix can include. */

@@ -6,6 +6,7 @@ import { SENTINEL_RANGE } from '../../model/sentinel-characters.ts'
 import { createLineLookup } from '../../text/line-lookup.ts'
 import { parseDirective } from '../directives/parse-directive.ts'
 import { parseMarkdown } from '../markdown/parse.ts'
+import { hasCommentOpening } from '../scanner/find-comments.ts'
 import { findInlineComments, scanSource } from '../scanner/scan-source.ts'
 import { MASK, maskSpans, mergeSpans, RE_LINE_CONTENT, readSpan } from '../scanner/spans.ts'
 import { findSplitComments, RE_PIPE } from '../scanner/table-comments.ts'
@@ -105,8 +106,8 @@ const RE_OPEN_ALT_TEXT = /!\[[^\]]*$/
 const RE_OPEN_LINK_TITLE = /\]\([^\s)]+ +"[^"]*$/
 const MAX_LOOKBEHIND = 500
 const RE_LINE_BREAK = /\n[ \t>]*/g
-/** Nested text without one of these isn't searched. */
-const RE_MARKER_CHARACTER = /[%{<]|:::/
+/** Every hidden element, attribute list and fenced div has one of these. */
+const RE_MARKUP = /[{<]|:::/
 
 /** GFM shows these rows, and their table may only be mentioning the delimiters. */
 function checkHiddenRows(text: string, splitComments: Set<Span>): SourceWarning[] {
@@ -187,7 +188,8 @@ function fitNoteInCell(note: string, { start, end }: Span): HiddenSpan[] {
 
 function findNestedSpans(text: string, outer: Span): HiddenSpan[] {
   const content = readSpan(text, outer)
-  if (!RE_MARKER_CHARACTER.test(content)) return []
+  // The search parses the text, and most notes hide nothing.
+  if (!RE_MARKUP.test(content) && !hasCommentOpening(content)) return []
 
   const { spans } = findHiddenSpans(content)
   return spans.map(span => ({ ...span, start: outer.start + span.start, end: outer.start + span.end }))

@@ -50,6 +50,11 @@ export interface Comments {
   unclosed: Span[]
 }
 
+/** Whether a text may have a comment of any syntax, even if that is in code. */
+export function hasCommentOpening(text: string): boolean {
+  return text.search(RE_OPENING) >= 0
+}
+
 /**
  * Finds the comments of all supported syntaxes in one pass, so that markers inside a comment have no effect.
  * @param text Markdown with all code masked

@@ -2,9 +2,9 @@ import type { Pair } from './compare-times.ts'
 import type { DevServer, DevServerOptions, ServerCommand, Startup } from './dev-server.ts'
 import { copyFile, cp, mkdir, mkdtemp, readFile, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import { basename, join } from 'node:path'
+import { basename, join, resolve } from 'node:path'
 import process from 'node:process'
-import { resolveProjectPath } from '#base/paths'
+import { projectRoot, resolveProjectPath } from '#base/paths'
 import { compileArticle } from '../packages/cli/src/deck/compile.ts'
 import { withTemporaryFolder } from '../packages/cli/src/safe-write/temporary-folder.ts'
 /**
@@ -26,7 +26,10 @@ const SAVE_ROUNDS = 9
 const ADDED = 'This sentence is edited by its author.'
 const PORTS = { Podium: '3931', Slidev: '3932' }
 
+type Files = Record<keyof typeof PORTS, string>
+
 interface Input {
+  /** Absolute, or relative to a version of the package. */
   article: string
   /** The article's folder, then the folders that it includes. */
   copies?: string[]
@@ -34,11 +37,11 @@ interface Input {
 }
 
 const INPUTS: Input[] = process.env.ARTICLE
-  ? [{ article: process.env.ARTICLE }]
+  ? [{ article: resolve(process.env.ARTICLE) }]
   : [
       { article: resolveProjectPath('bench/articles/prose.md'), maxSaveRatio: 1.8 },
       {
-        article: resolveProjectPath('talk/article/introducing-kubernetes-architecture.en.md'),
+        article: 'talk/article/introducing-kubernetes-architecture.en.md',
         copies: ['talk/article', 'snippets'],
         maxSaveRatio: 2.8,
       },
@@ -52,13 +55,14 @@ async function createEmptyCaches(parent: string): Promise<NodeJS.ProcessEnv> {
 }
 
 /** Writes the article with one more slide before its first section, and compiles it to a deck. */
-async function prepareFiles(input: Input, folder: string): Promise<Record<keyof typeof PORTS, string>> {
-  for (const path of input.copies ?? []) await cp(resolveProjectPath(path), join(folder, path), { recursive: true })
+async function prepareFiles(input: Input, folder: string, root = projectRoot): Promise<Files> {
+  await mkdir(folder, { recursive: true })
+  for (const path of input.copies ?? []) await cp(join(root, path), join(folder, path), { recursive: true })
   // Includes are read only inside a project.
   if (input.copies) await mkdir(join(folder, '.git'))
   const article = join(folder, input.copies?.[0] ?? '', 'article.md')
   const deck = join(folder, 'deck', 'by-hand.md')
-  const text = await readFile(input.article, 'utf8')
+  const text = await readFile(resolve(root, input.article), 'utf8')
   await writeFile(article, text.replace(/^(?=## )|(?![\s\S])/m, `\n## First of all\n\n${ADDED}\n\n`))
   const { entry } = await compileArticle(article, { outDir: join(folder, 'deck') })
   await copyFile(entry, deck)
@@ -115,17 +119,16 @@ async function compareStartups(
 }
 
 async function compareServers(input: Input, folder: string, podiumBin: string, releaseBin: string): Promise<void> {
-  const files = await prepareFiles(input, folder)
   const name = basename(input.article)
-  const podium = describePodium(podiumBin, files.Podium)
-  const release = describePodium(releaseBin, files.Podium)
-  await compareStartups(
-    `${name}, relative to ${PREVIOUS_RELEASE.version}`,
-    [podium, release],
-    folder,
-    MAX_RELEASE_RATIO,
-  )
-  await compareStartups(`${name}, relative to slidev`, [podium, describeSlidev(files.Slidev)], folder)
+
+  // Both get the release's talk, because the release would skip the scenes and scripts that it doesn't know.
+  const released = await prepareFiles(input, join(folder, 'released'), resolve(releaseBin, '../..'))
+  const versions = [podiumBin, releaseBin].map(bin => describePodium(bin, released.Podium))
+  await compareStartups(`${name}, relative to ${PREVIOUS_RELEASE.version}`, versions, folder, MAX_RELEASE_RATIO)
+
+  const files = await prepareFiles(input, join(folder, 'current'))
+  const peers = [describePodium(podiumBin, files.Podium), describeSlidev(files.Slidev)]
+  await compareStartups(`${name}, relative to slidev`, peers, folder)
 }
 
 async function measureSaves(input: Input, folder: string, podiumBin: string): Promise<void> {

@@ -251,7 +251,7 @@ export interface CaptionExtension {
   /** Lists the checksums that a deck of 0.13.0 has for a moved section's paragraphs, if they were hidden. */
   listParagraphChecksums?: (sectionId: string) => string[]
   /** A slide that has taken over a part of another's text, and so is hidden with it. */
-  splitSlide?: { id: string; parentId: string }
+  splitSlide?: { id: string; parentId: string; uneditedChecksums: string[] }
 }
 
 /** `#extension/client`, for Slidev's pages. */

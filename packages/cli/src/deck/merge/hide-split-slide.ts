@@ -2,6 +2,7 @@
 import type { Line } from './list-sections.ts'
 import type { SlideVersions } from './match-slides.ts'
 import legacy from '#extension/captions'
+import { hashValue } from '../../slidev/checksum-block.ts'
 import { hashHiddenWords } from './hidden-text.ts'
 import { listSections } from './list-sections.ts'
 
@@ -11,9 +12,20 @@ export function isSplitParagraph({ words }: Line): boolean {
   return legacy.listParagraphChecksums?.(id).includes(hashHiddenWords(parentId, words)) ?? false
 }
 
+/** Returns the checksum of the text from the parent's heading to the end of its own section. */
+function hashBothSections(source: string): string {
+  const { id, parentId } = legacy.splitSlide ?? {}
+  const start = source.lastIndexOf('\n', source.indexOf(`{#${parentId}}`))
+  const end = source.indexOf('\n## ', source.indexOf(`{#${id}}`))
+  return hashValue(source.slice(start, end))
+}
+
 /** Hides its section if a marker that ends at the next heading hides the parent's text, or one of its own paragraphs. */
 export function hideSplitSection(source: string, path: string, file: string): string {
-  const { id, parentId } = legacy.splitSlide ?? {}
+  const { id, parentId, uneditedChecksums } = legacy.splitSlide ?? {}
+  // Listing the sections reads the whole article again, and Podium's own text has no marker.
+  if (uneditedChecksums?.includes(hashBothSections(source))) return source
+
   const sections = listSections(source, path, file)
   const parent = sections.find(section => section.id === parentId)
   const split = sections.find(section => section.id === id)

@@ -35,6 +35,8 @@ export const MOVED_PARAGRAPHS = readTable<string>('moved-paragraphs.json')
 export const SPLIT_SLIDE = {
   id: 'ovh-and-french-market',
   parentId: 'then-and-now',
+  /** Of both sections, in English and French. A stale checksum only costs time. */
+  uneditedChecksums: ['QHOnBd', 'uA4u31'],
   options: { component: 'MarketCases', steps: [[]], wide: true, lead: false } satisfies SlideConfig,
 }
 

@@ -86,16 +86,17 @@ function findComments(text: string, opening: RegExp): ScriptComment[] {
 
 /** Rewrites each script as a labelled `note:`, so that every rule for private notes applies to it. Keeps line numbers. */
 export function convertScriptsToNotes(text: string, opening = RE_OPENING): string {
-  const candidates = Array.from(text.matchAll(new RegExp(opening.source, 'g')), match => ({
-    start: match.index,
-    pictureId: match[1],
-  }))
-  if (candidates.length === 0) return text
+  const matches = [...text.matchAll(new RegExp(opening.source, 'g'))]
+  if (matches.length === 0) return text
 
-  // Usually every candidate is a script. Checking that in the result saves a parse, because later passes read it too.
-  const converted = labelScripts(text, candidates)
-  const hasOwnLabel = text.includes(NOTE_OPENING)
-  if (!hasOwnLabel && findComments(converted, RE_NOTE_OPENING).length === candidates.length) return converted
+  // Usually every match is a script. Checking that in the result saves a parse, because later passes read it too.
+  // The count would be wrong if the author wrote the label, or if labelling moved a line break.
+  const canCheckResult = !text.includes(NOTE_OPENING) && matches.every(([match]) => !match.includes('\n'))
+  if (canCheckResult) {
+    const candidates = matches.map(({ index, 1: pictureId }) => ({ start: index, pictureId }))
+    const converted = labelScripts(text, candidates)
+    if (findComments(converted, RE_NOTE_OPENING).length === candidates.length) return converted
+  }
 
   return labelScripts(text, findScripts(text, opening))
 }

@@ -16,6 +16,7 @@ const DIALECT_SYNTAX: Unsafe[] = [
   { character: ':', after: '(?=[\\w+-]*:)' },
   { character: '@', after: '[a-z]+\\b(?!\\.)' },
   { character: '-', after: '(?=-)' },
+  { character: '-', after: '(?=>)', atBreak: true },
   ...[...'?!%:./'].map(character => ({ character, atBreak: true })),
 ].map(pattern => ({ ...pattern, inConstruct: 'phrasing' }))
 

@@ -98,7 +98,7 @@ it('wraps a long flowchart with any branches and loops, and keeps its arrows cle
   })
 
   await fc.assert(property, {
-    numRuns: scaleRuns(5) + 1,
+    numRuns: scaleRuns(5) + 2,
     examples: [
       [
         'LR',
@@ -106,6 +106,14 @@ it('wraps a long flowchart with any branches and loops, and keeps its arrows cle
           ['step 5', 'step 3', ''],
           ['step 0', 'step 0', ''],
           ['step 3', 'step 3', 'try again'],
+        ],
+      ],
+      [
+        'LR',
+        [
+          ['step 6', 'step 0', ''],
+          ['step 0', 'step 0', ''],
+          ['step 8', 'step 4', 'try again'],
         ],
       ],
     ],

@@ -266,6 +266,23 @@ function straighten(edge: PlacedEdge, { nodes, edges, ...area }: Placement): voi
     Object.assign(edge, { points: line, text })
 }
 
+/** ELK can put the label of one return where another return crosses it. */
+function moveCrossedLabel(edge: PlacedEdge, { nodes, edges, ...area }: Placement): void {
+  const { text } = edge
+  const others = edges.filter(other => other !== edge)
+  const lines = others.map(({ points }) => points)
+  if (!text || !lines.some(line => crosses(line, text, 0))) return
+
+  const boxes = [...nodes.filter(node => !node.isGroup), ...others.flatMap(other => other.text ?? [])]
+  edge.text = placeLabel(findLongestSegment(edge.points), text, { boxes, lines: [...lines, edge.points], area }) ?? text
+}
+
+function findLongestSegment(points: Position[]): Position[] {
+  const segments = points.slice(1).map((end, index): [Position, Position] => [points[index]!, end])
+  const measure = ([start, end]: [Position, Position]) => Math.hypot(end.x - start.x, end.y - start.y)
+  return segments.sort((a, b) => measure(b) - measure(a))[0]!
+}
+
 function isBetween(point: Position, a: Position, b: Position): boolean {
   return (['x', 'y'] as const).every(axis => (point[axis] - a[axis]) * (point[axis] - b[axis]) <= 1)
 }
@@ -295,6 +312,7 @@ function readPlacement(
   })
   const placement = { ...size, fontSize: options.fontSize, nodes, edges: placed.filter(edge => !edge.isInvisible) }
   for (const edge of placement.edges) straighten(edge, placement)
+  for (const edge of placement.edges) moveCrossedLabel(edge, placement)
   return placement
 }
 

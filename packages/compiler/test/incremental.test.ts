@@ -29,8 +29,8 @@ const fragments = fc.constantFrom(
   ...['[foo]', '[^1]', '[Straße]', '\n\n[foo]: /url\n', '\n\n[^1]: A note.\n', '\n\n> [STRASSE]: /url\n'],
 )
 const edits = fc.array(fc.record({ at: fc.nat(), removed: fc.nat(8), added: fragments }), {
-  minLength: 1,
-  maxLength: 4,
+  minLength: 2,
+  maxLength: 5,
 })
 
 function applyEdit(text: string, { at, removed, added }: { at: number; removed: number; added: string }): string {

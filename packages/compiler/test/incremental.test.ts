@@ -123,6 +123,21 @@ it('reuses the slides before an edit', () => {
   expect(getText(plain.replace('Second', 'Other'))).toBe(before)
 })
 
+it('updates the times of unchanged slides, and the lines of their public notes', () => {
+  const createTalk = (directive: string) =>
+    `# Title\n\n## One\n\n${directive}\n\nFirst text.\n\n## Two\n\nSecond text.\n\n<!-- slide: text -->\n\nFor readers.\n`
+  const saves = ['<!-- slide: minutes 1 -->', '<!-- slide: minutes 70 -->', '', '<!-- slide: minutes 2 -->'].map(
+    createTalk,
+  )
+  const [short, long, untimed] = saves.map(source => compile(source, { file: 'a.md' }).text)
+
+  expect(short).toMatch(/until 1:\d\d of \d:\d\d\n\nFor readers/)
+  expect(long).toMatch(/until 1:10:\d\d of 1:1\d:\d\d\n\nFor readers/)
+  expect(long).toContain('articleNotes: [[3, 3]]')
+  expect(untimed).toContain('articleNotes: [[1, 1]]')
+  expectSameAsFresh(saves)
+})
+
 it('moves the result of a step whose input has only moved, and forgets it after one more compilation', () => {
   let runs = 0
   const run = (line: number, text = 'same') => {

@@ -23,33 +23,34 @@ export interface SerializedNotes {
 }
 
 const RULE = '***'
+/** The time, and a blank line. */
+const TIMING_LINES = 2
 
 /**
- * Builds a slide's notes: timing, the article's text, then what is spoken at each click. In an outline, and in a timed
+ * Builds a slide's notes: the article's text, then what is spoken at each click. In an outline, and in a timed
  * talk with long text, the spoken parts or short cues come first, and the full text follows below a rule. A script, an
  * answer, a click's line and a note with `[click]` are never shortened.
  */
-export function serializeNotes(slide: Slide, language: string, timing?: SlideTiming): SerializedNotes {
+export function serializeNotes(slide: Slide, language: string, isTimed: boolean): SerializedNotes {
   // A section without a slide brings its caption lists here whole.
   const articleBlocks = moveCuesToNotes(slide.notes.filter(({ data }) => !data?.isSpeakerNote))
   const segments = splitByVisibility(articleBlocks)
-  const time = timing?.duration && formatTiming(timing, language)
   // A cue's further paragraphs are background, such as what a scene simplifies.
   const remarks = getCues(slide)
     .flatMap(cue => cue.split('\n\n').slice(1))
     .map(remark => escapeLine(remark))
   const spoken = mergeByClick(listSpokenParts(slide, language))
 
-  if (slide.notes.some(isScript)) return assembleScript(segments, [time, ...spoken], remarks)
-  if (slide.props.cites) return assembleNotes(segments, [time, ...spoken, spoken.length > 0 && RULE], remarks)
+  if (slide.notes.some(isScript)) return assembleScript(segments, spoken, remarks)
+  if (slide.props.cites) return assembleNotes(segments, [...spoken, spoken.length > 0 && RULE], remarks)
 
   // Skipped content is background reading, so it gets no cues.
   const cued = articleBlocks.filter(({ data }) => !data?.skipped)
-  const cues = timing && buildSpeakerCues(cued, slide.body.map(toPlainText).join('\n'), language)
-  if (!cues) return assembleNotes(segments, [time], [...spoken, ...remarks])
+  const cues = isTimed && buildSpeakerCues(cued, slide.body.map(toPlainText).join('\n'), language)
+  if (!cues) return assembleNotes(segments, [], [...spoken, ...remarks])
 
   const noteBlocks = slide.notes.filter(isAuthorNote)
-  if (countMarkedClicks(noteBlocks) > 0) return assembleNotes(segments, [time, ...spoken, RULE], remarks)
+  if (countMarkedClicks(noteBlocks) > 0) return assembleNotes(segments, [...spoken, RULE], remarks)
 
   const note = serializeBlocks(noteBlocks, 'notes')
   // Separate lines are cues already.
@@ -60,8 +61,18 @@ export function serializeNotes(slide: Slide, language: string, timing?: SlideTim
   )
 
   // If clicks have their own lines, those replace the cues.
-  const above = [time, !listCueParts(slide).some(({ text }) => text) && cues, noteCue, ...others, RULE]
+  const above = [!listCueParts(slide).some(({ text }) => text) && cues, noteCue, ...others, RULE]
   return assembleNotes(segments, above, [note !== noteCue && note, ...remarks])
+}
+
+/** Adds the slide's time as the first paragraph. */
+export function addTiming(notes: SerializedNotes, language: string, timing?: SlideTiming): SerializedNotes {
+  if (!timing?.duration) return notes
+
+  return {
+    note: joinParts([formatTiming(timing, language), notes.note]),
+    article: notes.article.map(([first, last]) => [first + TIMING_LINES, last + TIMING_LINES]),
+  }
 }
 
 function toSpokenPart([click, blocks]: [number, RootContent[]]): SpokenPart {
@@ -110,7 +121,7 @@ function serializeQuestion({ config }: Slide, blocks: RootContent[], language: s
   return [escapeLine(question, getTranslation(config.notes, language)), text].filter(Boolean).join(separator)
 }
 
-type NotePart = string | number | boolean | undefined
+type NotePart = string | boolean | undefined
 
 function joinParts(parts: NotePart[]): string {
   return parts.filter(Boolean).join('\n\n').trim()

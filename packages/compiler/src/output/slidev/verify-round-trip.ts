@@ -4,6 +4,8 @@ import jsonpatch from 'fast-json-patch'
 import { ArticleError } from '../../model/diagnostics.ts'
 import { serializeDeck } from './serialize-deck.ts'
 
+const RE_NUMBER = /\d+/g
+
 let verified = new Set<string>()
 
 export function clearVerifiedSlides(): void {
@@ -15,8 +17,9 @@ export function clearVerifiedSlides(): void {
  * affect the next. The first and the last slide are special to the parser, so they are always checked.
  */
 export function assertChangesReadBack(slides: SerializedSlide[], file: string): void {
+  // An edit changes the line numbers and times of other slides, but the parser treats all digits alike.
   const keys = slides.map(({ frontmatter: { source, ...frontmatter }, content, note }) =>
-    JSON.stringify([file, frontmatter, content, note]),
+    JSON.stringify([file, frontmatter, content, note.replace(RE_NUMBER, '0')]),
   )
   const changed = slides.filter((_, at) => at === 0 || at === slides.length - 1 || !verified.has(keys[at]!))
   try {

@@ -101,14 +101,15 @@ export function readNamespace(namespace: string, language: Language): Record<str
   return typeof messages === 'object' ? flattenMessages(messages) : {}
 }
 
-export function flattenMessages(messages: Messages, prefix = ''): Record<string, string> {
-  return Object.fromEntries(
-    Object.entries(messages).flatMap(([name, value]) =>
-      typeof value === 'object'
-        ? Object.entries(flattenMessages(value ?? {}, `${prefix}${name}.`))
-        : [[prefix + name, String(value)]],
-    ),
+/** Lists the messages with their dotted keys. */
+export function listMessages(messages: Messages, prefix = ''): [key: string, message: string][] {
+  return Object.entries(messages).flatMap(([name, value]): [string, string][] =>
+    typeof value === 'object' ? listMessages(value ?? {}, `${prefix}${name}.`) : [[prefix + name, String(value)]],
   )
+}
+
+export function flattenMessages(messages: Messages): Record<string, string> {
+  return Object.fromEntries(listMessages(messages))
 }
 
 /** Reads the presenter's cues, by scene and caption name. */

@@ -1,7 +1,7 @@
 import type { Language } from './translate.ts'
 import { basename } from 'node:path'
 import { hashContent } from '#base/cache'
-import { flattenMessages, listCatalogFiles, listFileNames, readRetiredMessages, readYaml } from './read.ts'
+import { listCatalogFiles, listFileNames, listMessages, readRetiredMessages, readYaml } from './read.ts'
 
 export interface RewordedMessages {
   /** The catalogue's absolute path. */
@@ -28,7 +28,7 @@ export function findRewordedRetiredMessages(language: Language): RewordedMessage
   return listCatalogFiles()
     .filter(path => fileNames.includes(basename(path)))
     .map(path => {
-      const reworded = Object.entries(flattenMessages(readYaml(path))).filter(isReworded)
+      const reworded = listMessages(readYaml(path)).filter(isReworded)
       return { path, keys: reworded.map(([key]) => key) }
     })
     .filter(({ keys }) => keys.length > 0)

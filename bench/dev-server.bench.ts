@@ -2,7 +2,7 @@ import type { Pair } from './compare-times.ts'
 import type { DevServer, DevServerOptions, ServerCommand, Startup } from './dev-server.ts'
 import { copyFile, cp, mkdir, mkdtemp, readFile, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import { basename, join, resolve } from 'node:path'
+import { basename, dirname, join, resolve } from 'node:path'
 import process from 'node:process'
 import { projectRoot, resolveProjectPath } from '#base/paths'
 import { compileArticle } from '../packages/cli/src/deck/compile.ts'
@@ -71,7 +71,9 @@ async function prepareFiles(input: Input, folder: string, root = projectRoot): P
 
 function describePodium(bin: string, file: string): DevServerOptions {
   const args = [bin, 'present', file, '--no-open', '--port', PORTS.Podium]
-  return { program: process.execPath, args, env: {}, file, route: 'first-of-all', sentence: ADDED }
+  // In the clone, an installed Podium would load the talk's deck.config.ts as a user's, on every save.
+  const cwd = dirname(file)
+  return { program: process.execPath, args, env: {}, cwd, file, route: 'first-of-all', sentence: ADDED }
 }
 
 function describeSlidev(file: string): DevServerOptions {

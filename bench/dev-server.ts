@@ -9,6 +9,8 @@ export interface ServerCommand {
   program: string
   args: string[]
   env: NodeJS.ProcessEnv
+  /** Defaults to the clone. */
+  cwd?: string
 }
 
 /** A command, and the file to edit. */
@@ -54,7 +56,7 @@ function readFirstPaint(): number | undefined {
 }
 
 /** Starts a server, and waits for its first slide. */
-export async function openDeck({ program, args, env }: ServerCommand): Promise<OpenDeck> {
+export async function openDeck({ program, args, env, cwd }: ServerCommand): Promise<OpenDeck> {
   const browser = await launchChromium()
   const page = await browser.newPage()
   page.setDefaultTimeout(TIMEOUT_MS)
@@ -63,7 +65,7 @@ export async function openDeck({ program, args, env }: ServerCommand): Promise<O
 
   const start = Date.now()
   const toSeconds = (time: number) => (time - start) / 1000
-  const talk = await startTalk(program, args, env)
+  const talk = await startTalk(program, args, env, { cwd })
   const listening = toSeconds(Date.now())
   const end = () => browser.close().then(talk.end)
 

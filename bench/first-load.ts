@@ -1,5 +1,6 @@
 import type { Page } from 'playwright-chromium'
 import { launchChromium } from '../packages/cli/src/browser/chromium.ts'
+import { SITE_SCRIPT } from '../packages/cli/src/site/site-paths.ts'
 import { serveFolder } from '../tests/e2e/serve.ts'
 
 /** The time from the first request until something appeared, and what had been loaded by then. */
@@ -92,9 +93,12 @@ async function measureLargestPaint(page: Page): Promise<number> {
   )
 }
 
-/** Measures a page's largest contentful paint. Fonts don't count: they load later and cause no reflow. */
+/**
+ * Measures a page's largest contentful paint. Fonts and site.js don't count: the paint doesn't wait for them, so whether
+ * they arrive first is a race.
+ */
 export function measureFirstScreen(folder: string, path: string): Promise<Load> {
-  return visit(folder, path, measureLargestPaint, url => !url.endsWith('.woff2'))
+  return visit(folder, path, measureLargestPaint, url => !url.endsWith('.woff2') && !url.endsWith(SITE_SCRIPT))
 }
 
 /** Measures when the second slide appears, if the arrow key is pressed at the first paint. */

@@ -59,7 +59,7 @@ try {
     unit: '',
     limit: BUDGETS.secondSlideRequests,
   })
-  report('Loaded for the reading view, without fonts', {
+  report('Loaded for the reading view, without fonts and site.js', {
     value: getFigure('read', 'kilobytes'),
     unit: ' kB',
     limit: BUDGETS.readingViewWithoutFonts,

@@ -50,6 +50,20 @@ describe.each(decksToTest)('the reading view in $language', ({ language }) => {
     expect(sizes.reduce((sum, size) => sum + size) / 1000).toBeLessThan(BUDGETS.gzippedReadingViewPage)
   })
 
+  it('is readable before site.js arrives', async () => {
+    const page = await browser.newPage()
+    try {
+      // The request is never answered.
+      await page.route('**/site.js', () => {})
+      await page.goto(`${server.url}${language}/read/`, { waitUntil: 'domcontentloaded' })
+      await page.waitForFunction(() => performance.getEntriesByName('first-contentful-paint').length > 0)
+
+      expect(await page.locator('.passage').first().isVisible()).toBe(true)
+    } finally {
+      await page.close()
+    }
+  })
+
   it('steps through a scene by key and by tap, in portrait on a phone', async () => {
     await open(`${language}/read/#deployment-life`, phone, async page => {
       const scene = page.locator('.passage:has(#deployment-life) .scene')

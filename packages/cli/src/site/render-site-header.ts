@@ -57,7 +57,7 @@ export function renderSiteHeader({ language, home, ...page }: SitePage): SiteHea
   const data = Object.entries(page).flatMap(([name, value]) =>
     value === undefined ? [] : [` data-${name}="${escapeHtml(value)}"`],
   )
-  // Other pages paint before site.js arrives. The home page waits, to show the right language and the progress at once.
+  // Other pages paint without site.js. The home page waits for it, to show the right language and the progress at once.
   const loading = page.view === 'home' ? '' : ' async fetchpriority="low"'
   // The slides load it themselves, after the first slide (`loadSiteScript`).
   const script = page.view === 'slides' ? '' : `\n<script${loading} src="${page.root}${SITE_SCRIPT}"></script>`

@@ -130,6 +130,15 @@ describe.each(talk.decks)('in $article', ({ article }) => {
     expect(listSectionIds(source.replace(pattern, marked))).not.toContain(MARKET)
   })
 
+  // Podium skips reading the sections while their text is its own, so these markers are at its edges.
+  it.each([
+    ['ends above their heading', /^#.*\{#then-and-now\}\n[\s\S]*?(?=\n#)/m],
+    ['ends below them', /^#.*\{#then-and-now\}\n[\s\S]*?\n## .*\n/m],
+  ])('hides the market cases with a range that starts above then-and-now and %s', (_, pattern) => {
+    const marked = '<!-- slide: hide start -->\n\n$&\n<!-- slide: hide end -->\n'
+    expect(listSectionIds(source.replace(pattern, marked))).not.toContain(MARKET)
+  })
+
   it.each([1, 20])('shows them with a remark of %i sentences', count => {
     const remark = `<!-- ${'Check these dates. '.repeat(count)}-->`
     expect(listSectionIds(source.replace(RE_CASE, `${remark}\n\n$&`))).toContain(MARKET)

@@ -5,9 +5,13 @@ import { selectLabels } from '../../packages/client/src/diagram/quiz-labels.ts'
 import { drawFlowchart } from '../../packages/diagrams/src/mermaid/draw-flowchart.ts'
 import { drawPortraitRows } from '../../packages/diagrams/src/mermaid/portrait/draw-rows.ts'
 import { completeRows } from '../../packages/diagrams/src/mermaid/rows/complete-rows.ts'
+import { drawRowLayout } from '../../packages/diagrams/src/mermaid/rows/draw.ts'
 import { routeEdges } from '../../packages/diagrams/src/mermaid/rows/edge-routing.ts'
 import { parseRows } from '../../packages/diagrams/src/mermaid/rows/parse.ts'
 import { placeInRows } from '../../packages/diagrams/src/mermaid/rows/place-nodes.ts'
+import { crosses, overlaps } from '../../packages/diagrams/src/mermaid/stage/geometry.ts'
+
+const RE_LABEL_BOX = /<rect class="ground" x="(.+?)" y="(.+?)" width="(.+?)" height="(.+?)"/g
 
 function createNode(id: string, x: number, y: number): LayoutNode {
   return {
@@ -84,6 +88,38 @@ describe('%% rows', () => {
     expect(routes.map(route => route.length)).toEqual([2, 2, 2, 2])
     const store = placed.nodes.find(({ id }) => id === 'store')!
     expect(Math.abs(routes[3]![0]!.x - store.x)).toBeGreaterThan(store.width / 2)
+  })
+
+  it('keep the label of an edge that skips a node clear of boxes, lines and other labels', () => {
+    const ids = ['a', 'b', 'c', 'd', 'e']
+    const anyEnds = fc.shuffledSubarray(ids, { minLength: 2, maxLength: 2 })
+    const skipsNode = ([from, to]: string[]) => Math.abs(ids.indexOf(from!) - ids.indexOf(to!)) > 1
+    const anyDetour = fc.tuple(anyEnds.filter(skipsNode), fc.constantFrom<string[]>([], ['retry'], ['try', 'again']))
+
+    const property = fc.property(fc.array(anyDetour, { minLength: 1, maxLength: 4 }), detours => {
+      const down: [string[], string[]] = [['c', 'store'], ['save']]
+      const edges = [...detours, down].map(([[from, to], lines]) => ({
+        ...createEdge(from!, to!),
+        label: lines.length > 0 ? { lines, width: 40, x: 0, y: 0 } : undefined,
+      }))
+      const nodes = [...ids, 'store'].map(id => createNode(id, 0, 0))
+      const diagram = { ...layout, nodes, groups: [], edges }
+      const placed = placeInRows(diagram, [ids, ['store']], size)
+      const ways = routeEdges(edges, placed)
+      const { svg } = drawRowLayout(diagram, [ids, ['store']], { hash: 'a', steps: [] }, { placed, ways, ...size })
+
+      const labels = Array.from(svg.matchAll(RE_LABEL_BOX), match => {
+        const [x, y, width, height] = match.slice(1).map(Number)
+        return { x: x! + width! / 2, y: y! + height! / 2, width: width!, height: height! }
+      })
+      expect(labels).toHaveLength(edges.filter(edge => edge.label).length)
+      for (const label of labels) {
+        expect([...placed.nodes, ...labels].filter(box => box !== label && overlaps(box, label))).toEqual([])
+        expect(ways.filter(way => crosses(way, label, 1))).toEqual([])
+      }
+    })
+
+    fc.assert(property)
   })
 
   it('draw edges to groups, whose nodes get equal widths', () => {

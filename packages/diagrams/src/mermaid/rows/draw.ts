@@ -8,6 +8,7 @@ import { drawEdge, drawGroup, drawGroupLabel, drawNode } from '../draw-layout.ts
 import { EDGE_FONT_SCALE, LAYOUT_FONT_SIZE } from '../layout.ts'
 import { createSvgDocument, DIAGRAM_BOX } from '../svg-utils.ts'
 import { FONT_WEIGHTS, measureLabel } from '../text-metrics.ts'
+import { DETOUR_DEPTH, placeLaneLabel } from './detour-lanes.ts'
 import { routeEdges } from './edge-routing.ts'
 import { MAP_METRICS } from './metrics.ts'
 import { validateRows } from './parse.ts'
@@ -70,11 +71,14 @@ export function drawRowLayout(
         other.y + other.height >= group.y + group.height,
     )
   const numbers = numberComponents(placed)
-  const labelled = layout.edges.map((edge, at) =>
-    edge.label
-      ? { ...edge, points: ways[at]!, label: placeEdgeLabel(edge, ways[at]!, lineScale, placed) }
-      : { ...edge, points: ways[at]! },
-  )
+  const labelled = layout.edges.map((edge, index) => {
+    const points = ways[index]!
+    if (!edge.label) return { ...edge, points }
+
+    const isInLane = placed.laneOffsets.has(edge)
+    const label = isInLane ? placeLaneLabel(edge.label, points, ways) : placeEdgeLabel(edge, points, lineScale, placed)
+    return { ...edge, points, label }
+  })
   const isMap = layout.nodes.some(node => node.isOnMap)
   const parts = [
     ...groups.map(group => drawGroup(group, isNested(group))),
@@ -126,9 +130,14 @@ function numberComponents({ nodes, groups }: RowLayout): Map<string, number> {
 
 /**
  * Places a label above a horizontal edge, or right of a vertical one (left at the diagram's border), clear of group
- * borders.
+ * borders and below any lanes.
  */
-function placeEdgeLabel({ label }: LayoutEdge, points: Position[], scale: number, { groups, width }: RowLayout) {
+function placeEdgeLabel(
+  { label }: LayoutEdge,
+  points: Position[],
+  scale: number,
+  { groups, channels, width }: RowLayout,
+) {
   const longest = points
     .slice(1)
     .map((point, at) => ({ from: points[at]!, to: point }))
@@ -150,7 +159,9 @@ function placeEdgeLabel({ label }: LayoutEdge, points: Position[], scale: number
     }
   }
   const reach = (label!.width * scale) / 2 + 9
-  const [top, bottom] = [Math.min(longest.from.y, longest.to.y), Math.max(longest.from.y, longest.to.y)]
+  const bottom = Math.max(longest.from.y, longest.to.y)
+  const laneEnds = channels.flatMap(channel => (channel.lanes > 0 ? channel.top + DETOUR_DEPTH + channel.lanes : []))
+  const top = Math.max(Math.min(longest.from.y, longest.to.y), ...laneEnds.filter(end => end < bottom))
   const edges = groups.flatMap(group => [group.y, group.y + group.height])
   const getClearance = (at: number) => Math.min(at - top, bottom - at, ...edges.map(edge => Math.abs(edge - at)))
   const places = Array.from({ length: Math.ceil(bottom - top) }, (_, at) => top + at)

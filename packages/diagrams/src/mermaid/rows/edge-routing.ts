@@ -3,6 +3,7 @@ import type { LayoutEdge } from '../layout-types.ts'
 import type { PlacedNode, RowLayout } from './place-nodes.ts'
 import { LAYOUT_FONT_SIZE } from '../layout.ts'
 import { isRunningPod } from '../scale.ts'
+import { DETOUR_DEPTH } from './detour-lanes.ts'
 import { FONT_SIZES } from './place-nodes.ts'
 
 interface Area {
@@ -84,7 +85,7 @@ export function routeEdges(edges: LayoutEdge[], placed: RowLayout): Position[][]
     return Array.from({ length: 2 * steps + 1 }, (_, at) => node.x + (at % 2 ? 1 : -1) * Math.ceil(at / 2) * 4)
   }
 
-  function routeWithinRow(from: PlacedNode, to: PlacedNode, isAnimated: boolean): Position[] {
+  function routeWithinRow(from: PlacedNode, to: PlacedNode, edge: LayoutEdge): Position[] {
     const [left, right] = from.x < to.x ? [from, to] : [to, from]
     const between = placed.nodes.filter(
       ({ row, x }) => row === from.row && x > left.x + left.width / 2 && x < right.x - right.width / 2,
@@ -99,9 +100,9 @@ export function routeEdges(edges: LayoutEdge[], placed: RowLayout): Position[][]
     const depth = Math.min(channel.top + DOTS_DEPTH, channel.bottom - 6) - from.y
     // A map has room above its row too, so its routes alternate.
     const side = from.isOnMap && between.length % 2 === 0 ? -1 : 1
-    if (isAnimated) return routeDotsAround(from, to, between, side * depth)
+    if (edge.animation) return routeDotsAround(from, to, between, side * depth)
 
-    const y = channel.top + 8
+    const y = channel.top + DETOUR_DEPTH + (placed.laneOffsets.get(edge) ?? 0)
     return [
       { x: from.x, y: from.y + from.height / 2 },
       { x: from.x, y },
@@ -129,7 +130,7 @@ export function routeEdges(edges: LayoutEdge[], placed: RowLayout): Position[][]
     for (let row = upper.row; row < lower.row; row++) {
       const channel = placed.channels[row]!
       for (const share of [0.5, 0.3, 0.7]) {
-        const start = Math.max(channel.top, top)
+        const start = Math.max(channel.top + channel.lanes, top)
         const y = start + (Math.min(channel.bottom, bottom) - start) * share
         for (const x1 of listPorts(upper)) {
           const first = costs.bend * 2 + Math.abs(x1 - upper.x) / 2 + getVerticalCost(x1, top, y, ends)
@@ -173,7 +174,7 @@ export function routeEdges(edges: LayoutEdge[], placed: RowLayout): Position[][]
     const to = findEnd(edge.to, edge.from)
     const way =
       from.row === to.row
-        ? routeWithinRow(from, to, edge.animation !== undefined)
+        ? routeWithinRow(from, to, edge)
         : from.row < to.row
           ? routeDown(from, to)
           : routeDown(to, from).reverse()

@@ -1,10 +1,11 @@
-import type { DiagramLayout, LayoutGroup, LayoutNode } from '../layout-types.ts'
+import type { DiagramLayout, LayoutEdge, LayoutGroup, LayoutNode } from '../layout-types.ts'
 import type { RowFontSizes } from './metrics.ts'
 import type { Rows } from './parse.ts'
 import type { RowGraph } from './row-graph.ts'
 import type { VerticalSpan } from './vertical-layout.ts'
 import { findSymbol, isRunningPod, margin } from '../scale.ts'
 import { buildBands } from './build-bands.ts'
+import { getLaneOffsets, measureLanes } from './detour-lanes.ts'
 import { fitFontSizes } from './fit-font-sizes.ts'
 import { measureWidth, placeBands } from './horizontal-layout.ts'
 import { DEFAULT_METRICS, MAP_METRICS } from './metrics.ts'
@@ -22,8 +23,10 @@ export interface PlacedNode extends LayoutNode {
 export interface RowLayout {
   nodes: PlacedNode[]
   groups: LayoutGroup[]
-  /** The vertical gap below each row. */
-  channels: { top: number; bottom: number }[]
+  /** The vertical gap below each row. `lanes` is the height that labelled detours take in it. */
+  channels: { top: number; bottom: number; lanes: number }[]
+  /** Of the labelled detours in all rows. */
+  laneOffsets: Map<LayoutEdge, number>
   width: number
   height: number
 }
@@ -71,7 +74,12 @@ export function placeInRows(layout: DiagramLayout, rows: Rows, size: { width: nu
       ...horizontalSpans.get(box.group),
       ...getGroupSpan(graph, box, rowSpans),
     })),
-    channels: rowSpans.map(({ y, height }, row) => ({ top: y + height, bottom: rowSpans[row + 1]?.y ?? bottom })),
+    channels: rowSpans.map(({ y, height }, row) => ({
+      top: y + height,
+      bottom: rowSpans[row + 1]?.y ?? bottom,
+      lanes: measureLanes(graph, row),
+    })),
+    laneOffsets: new Map(rows.flatMap((_, row) => [...getLaneOffsets(graph, row)])),
     width: size.width,
     height: bottom + margin,
   }

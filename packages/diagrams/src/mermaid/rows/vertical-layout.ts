@@ -5,6 +5,7 @@ import type { GroupTree } from './parse.ts'
 import type { RowGraph } from './row-graph.ts'
 import { sum } from '#compiler/sum'
 import { margin } from '../scale.ts'
+import { measureLanes } from './detour-lanes.ts'
 import { getFirstRow, getLastRow } from './row-graph.ts'
 
 /** The gap between two rows, in px. */
@@ -53,10 +54,10 @@ function getTopPadding(graph: RowGraph, box: GroupTree): number {
   return padding + getPaddingAbove(graph, box.boxes, getFirstRow(graph, box))
 }
 
-/** The space below a row for those of the groups that end there. */
+/** The space below a row for its lanes, and for those of the groups that end there. */
 function getPaddingBelow(graph: RowGraph, boxes: GroupTree[], row: number): number {
   const ending = boxes.filter(box => getLastRow(graph, box) === row)
-  return Math.max(0, ...ending.map(box => getBottomPadding(graph, box)))
+  return Math.max(measureLanes(graph, row), ...ending.map(box => getBottomPadding(graph, box)))
 }
 
 function getBottomPadding(graph: RowGraph, box: GroupTree): number {
@@ -85,9 +86,10 @@ function getGapBelow({ metrics, edges, nodeById, rowById }: RowGraph, row: numbe
 export function getRowSpacing(graph: RowGraph): RowSpacing {
   const rows = [...graph.rows.keys()]
   const topPaddings = rows.map(row => getPaddingAbove(graph, graph.groups, row))
-  const bottomPaddings = rows.map(row =>
-    Math.max(hasDetour(graph, row) ? graph.metrics.detour : 0, getPaddingBelow(graph, graph.groups, row)),
-  )
+  const bottomPaddings = rows.map(row => {
+    const detours = hasDetour(graph, row) ? graph.metrics.detour + measureLanes(graph, row) : 0
+    return Math.max(detours, getPaddingBelow(graph, graph.groups, row))
+  })
   const gaps = rows.slice(0, -1).map(row => getGapBelow(graph, row, bottomPaddings[row]! + topPaddings[row + 1]!))
 
   return { topPaddings, bottomPaddings, gaps }

@@ -186,7 +186,17 @@ describe.each(INLINE_MARKERS)('%s', marker => {
   })
 })
 
-const NESTED_COMMENTS = ['%% ZQ %%', '{>> ZQ <<}', '<span hidden>ZQ</span>', '\\iffalse ZQ \\fi', '\n[//]: # (ZQ)\n']
+const NESTED_COMMENTS = [
+  '%% ZQ %%',
+  '{>> ZQ <<}',
+  '<span hidden>ZQ</span>',
+  '\\iffalse ZQ \\fi',
+  '\n[//]: # (ZQ)\n',
+  '\n\n[todo]: # (ZQ)\n\n',
+  '\n\n[//]: # (ZQ\nZQ)\n\n',
+  '\n\n[//]: #(ZQ)\n\n',
+  '\n\n[todo]: <> (ZQ)\n\n',
+]
 
 it.each(NESTED_COMMENTS)('%j is removed from an answer, a credit and a speaker note', comment => {
   for (const directive of ['answer:', 'slide: credit', 'note:']) {
@@ -300,7 +310,7 @@ it('follows `execute: echo: false` in the frontmatter, unless a chunk overrides 
 })
 
 it.each([
-  '#+TITLE: Ponds\n\n* Frogs\nPublicbefore.\n#+BEGIN_COMMENT\nZQ\n#+END_COMMENT\n' +
+  '#+TITLE: Ponds\n\n* Frogs\nPublicbefore. @@comment:ZQ@@\n#+BEGIN_COMMENT\nZQ\n#+END_COMMENT\n' +
     '* ZQ :noexport:\n** ZQ\nZQ\n* Toads\nPublicafter.',
   '= Ponds\n\n== Frogs\n\nPublicbefore.\n\n////\nZQ\n////\n\n== Toads\n\nPublicafter.',
 ])('removes the comments of Org and AsciiDoc: %#', source => {

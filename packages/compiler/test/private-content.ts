@@ -102,6 +102,7 @@ export const INLINE_MARKERS = [
   '[ZQ [ZQ]]{.content-hidden}',
   '\\note{ZQ}',
   '\\iffalse ZQ \\fi',
+  '@@comment:ZQ@@',
 ]
 
 /** Files that an article in the matrix can include. */

@@ -100,6 +100,8 @@ function findHiddenSpans(text: string): FoundSpans {
 const RE_DIRECTIVE = new RegExp(`^<!--\\s*(slide:|note:|answer:|@include:|[${SENTINEL_RANGE}])`)
 /** The directives whose value is published as text. */
 const RE_TEXT_OPTION = /\b(?:title|question|credit|break|end|story|recording)\b/i
+/** A link definition that leads nowhere is a comment. */
+const RE_COMMENT_URL = /^(?:#|$)/
 const RE_COMPLETE_ROW = /^.*\|\s*\n/
 /** These match the start of a line, up to a comment. */
 const RE_OPEN_ALT_TEXT = /!\[[^\]]*$/
@@ -156,9 +158,20 @@ function findHiddenInNote(text: string, comment: Span, content: Span): HiddenSpa
 function findHiddenInOptions(text: string, content: Span): HiddenSpan[] {
   const options = readSpan(text, content)
   // A credit hides all that a caption would.
-  if (parseDirective(options).directive.config.credit) return findNestedSpans(text, content)
+  if (parseDirective(options).directive.config.credit)
+    return [...findNestedSpans(text, content), ...findCommentDefinitions(text, content)]
 
   return RE_TEXT_OPTION.test(options) ? findInlineComments(text, content.start, content.end) : []
+}
+
+/** Markdown never shows a definition such as `[todo]: # (…)`, but a credit is plain text. */
+function findCommentDefinitions(text: string, outer: Span): Span[] {
+  return parseMarkdown(readSpan(text, outer)).children.flatMap(node => {
+    if (node.type !== 'definition' || !RE_COMMENT_URL.test(node.url)) return []
+
+    const { start, end } = node.position!
+    return { start: outer.start + start.offset!, end: outer.start + end.offset! }
+  })
 }
 
 /** Whether the parser would publish a comment, instead of reading it as HTML. */

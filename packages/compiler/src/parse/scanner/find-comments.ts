@@ -24,6 +24,8 @@ const COMMENT_SYNTAXES: CommentSyntax[] = [
   // LaTeX
   { opening: /\\begin\{comment\}/, closing: /\\end\{comment\}/, isUnambiguous: true },
   { opening: /\\iffalse\b/, closing: /\\(?:fi|else)\b/ },
+  // Org
+  { opening: /@@comment:/, closing: /@@/ },
   // Link definitions used as comments
   { opening: /^[ \t>]*\[(?:\/\/|comment)\]:[ \t]*(?:#|<>)[ \t]+(?=\(.*\)[ \t]*$|".*"[ \t]*$)/, closing: /$/m },
   // Liquid, Hugo, Jinja, Handlebars and EJS

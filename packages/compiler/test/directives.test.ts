@@ -333,6 +333,7 @@ describe('a comment that begins with slide:', () => {
 
   it.each([
     ['minuts 2', 'slide: unknown directive "minuts". Did you mean "minutes"?'],
+    ['minutes 0', 'slide: minutes needs a number above 0 and up to 600, such as minutes 2'],
     ['minutes two', 'slide: minutes needs a number after it, such as minutes 2'],
     ['layout diagonal', `slide: layout can't be diagonal: it must be one of ${SELECTABLE_LAYOUTS.join(', ')}`],
     ['question', 'slide: question needs text after it'],

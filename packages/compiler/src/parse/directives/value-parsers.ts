@@ -63,12 +63,16 @@ export function parseId(text: string): ParsedValue<string> {
   return id ? { value: id, length } : { length, problem: "needs a section's ID after it, such as after two-layers" }
 }
 
+const MAX_MINUTES = 600
+
 export function parseMinutes(text: string): ParsedValue<number> {
   const { value, length } = readToken(text)
   const minutes = Number(value)
-  return minutes > 0 && minutes <= 600
-    ? { value: minutes, length }
-    : { length, problem: 'needs a number after it, such as minutes 2' }
+  if (minutes > 0 && minutes <= MAX_MINUTES) return { value: minutes, length }
+
+  const isOutOfRange = value !== '' && Number.isFinite(minutes)
+  const wanted = isOutOfRange ? `a number above 0 and up to ${MAX_MINUTES}` : 'a number after it'
+  return { length, problem: `needs ${wanted}, such as minutes 2` }
 }
 
 export function createChoiceParser<const T extends string>(choices: readonly T[]): ValueParser<T> {

@@ -15,6 +15,7 @@ export const BUDGETS = {
   exampleSite: 2060,
   gzippedSceneCode: 21,
   gzippedReadingViewPage: 66,
+  gzippedSiteScript: 25,
   readingViewWithoutFonts: 65,
   secondSlide: 283,
 

@@ -40,6 +40,11 @@ async function open<T>(path: string, options: BrowserContextOptions, inspect: (p
 
 const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
 
+it('keeps site.js within its budget', async () => {
+  const script = await readFile(join(folder, 'site.js'))
+  expect(gzipSync(script).length / 1000).toBeLessThan(BUDGETS.gzippedSiteScript)
+})
+
 describe.each(decksToTest)('the reading view in $language', ({ language }) => {
   it('stays within its budget for its first screen', async () => {
     const html = await readFile(join(folder, language, 'read/index.html'), 'utf8')

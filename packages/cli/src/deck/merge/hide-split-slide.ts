@@ -12,7 +12,7 @@ export function isSplitParagraph({ words }: Line): boolean {
   return legacy.listParagraphChecksums?.(id).includes(hashHiddenWords(parentId, words)) ?? false
 }
 
-/** Returns the checksum of the text from the parent's heading to the end of its own section. */
+/** Returns the checksum of the text from the parent's heading to the next chapter. */
 function hashBothSections(source: string): string {
   const { id, parentId } = legacy.splitSlide ?? {}
   const start = source.lastIndexOf('\n', source.indexOf(`{#${parentId}}`))

@@ -23,8 +23,6 @@ export interface SerializedNotes {
 }
 
 const RULE = '***'
-/** The time, and a blank line. */
-const TIMING_LINES = 2
 
 /**
  * Builds a slide's notes: the article's text, then what is spoken at each click. In an outline, and in a timed
@@ -69,10 +67,9 @@ export function serializeNotes(slide: Slide, language: string, isTimed: boolean)
 export function addTiming(notes: SerializedNotes, language: string, timing?: SlideTiming): SerializedNotes {
   if (!timing?.duration) return notes
 
-  return {
-    note: joinParts([formatTiming(timing, language), notes.note]),
-    article: notes.article.map(([first, last]) => [first + TIMING_LINES, last + TIMING_LINES]),
-  }
+  const note = joinParts([formatTiming(timing, language), notes.note])
+  const addedLines = note.split('\n').length - notes.note.split('\n').length
+  return { note, article: notes.article.map(([first, last]) => [first + addedLines, last + addedLines]) }
 }
 
 function toSpokenPart([click, blocks]: [number, RootContent[]]): SpokenPart {

@@ -93,7 +93,7 @@ export function convertScriptsToNotes(text: string, opening = RE_OPENING): strin
   // The count would be wrong if the author wrote the label, or if labelling moved a line break.
   const canCheckResult = !text.includes(NOTE_OPENING) && matches.every(([match]) => !match.includes('\n'))
   if (canCheckResult) {
-    const candidates = matches.map(({ index, 1: pictureId }) => ({ start: index, pictureId }))
+    const candidates = matches.map(match => ({ start: match.index, pictureId: match[1] }))
     const converted = labelScripts(text, candidates)
     if (findComments(converted, RE_NOTE_OPENING).length === candidates.length) return converted
   }

@@ -98,7 +98,7 @@ it('wraps a long flowchart with any branches and loops, and keeps its arrows cle
   })
 
   await fc.assert(property, {
-    numRuns: scaleRuns(5) + 2,
+    numRuns: scaleRuns(5) + 5,
     examples: [
       [
         'LR',
@@ -114,6 +114,31 @@ it('wraps a long flowchart with any branches and loops, and keeps its arrows cle
           ['step 6', 'step 0', ''],
           ['step 0', 'step 0', ''],
           ['step 8', 'step 4', 'try again'],
+        ],
+      ],
+      [
+        'LR',
+        [
+          ['step 6', 'step 6', 'try again'],
+          ['step 0', 'step 0', ''],
+          ['step 6', 'step 6', ''],
+        ],
+      ],
+      [
+        'LR',
+        [
+          ['step 6', 'step 5', 'try again'],
+          ['step 8', 'step 5', 'no'],
+          ['step 5', 'step 5', 'try again'],
+        ],
+      ],
+      [
+        'LR',
+        [
+          ['step 5', 'step 8', ''],
+          ['step 5', 'step 5', 'try again'],
+          ['step 5', 'step 5', 'no'],
+          ['step 5', 'step 3', 'no'],
         ],
       ],
     ],

@@ -31,11 +31,32 @@ export function attachEnds(points: Position[], from: PlacedNode, to: PlacedNode)
   return attach(attach(points, from).toReversed(), to).toReversed()
 }
 
+interface Obstacles {
+  boxes: Box[]
+  lines: Position[][]
+  area: Size
+}
+
+function isClear(label: Box, { boxes, lines, area }: Obstacles): boolean {
+  return (
+    Math.abs(label.x - area.width / 2) <= (area.width - label.width) / 2 &&
+    !boxes.some(box => overlaps(label, box)) &&
+    !lines.some(line => crosses(line, label, 3))
+  )
+}
+
+/** Moves a label sideways to a clear place, by at most half its width. */
+export function slideLabel<Label extends Box>(label: Label, obstacles: Obstacles): Label | undefined {
+  return [0.25, -0.25, 0.5, -0.5]
+    .map(share => ({ ...label, x: label.x + share * label.width }))
+    .find(moved => isClear(moved, obstacles))
+}
+
 /** Finds a place beside a straight arrow, preferably above or to the right, that is clear of boxes and lines. */
 export function placeLabel(
   [start, end]: Position[],
   text: TextBlock,
-  { boxes, lines, area }: { boxes: Box[]; lines: Position[][]; area: Size },
+  obstacles: Obstacles,
 ): (TextBlock & Position) | undefined {
   const dx = end!.x - start!.x
   const dy = end!.y - start!.y
@@ -50,12 +71,7 @@ export function placeLabel(
         y: start!.y + dy * along + normal.y * side,
       })),
     )
-    .find(
-      label =>
-        Math.abs(label.x - area.width / 2) <= (area.width - label.width) / 2 &&
-        !boxes.some(box => overlaps(label, box)) &&
-        !lines.some(line => crosses(line, label, 3)),
-    )
+    .find(label => isClear(label, obstacles))
 }
 
 export const GROUP_PADDING = 16

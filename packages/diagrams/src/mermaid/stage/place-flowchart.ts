@@ -14,7 +14,7 @@ import type {
   TextBlock,
 } from './types.ts'
 import { getMarkerSize } from '../convert-state-diagram.ts'
-import { attachEnds, crosses, GROUP_PADDING, placeGroupName, placeLabel } from './geometry.ts'
+import { attachEnds, crosses, GROUP_PADDING, placeGroupName, placeLabel, slideLabel } from './geometry.ts'
 import { layOutGroups } from './lay-out-groups.ts'
 import { findTurnedGroups, listAncestors, listLinks, listMembers } from './list-links.ts'
 import { getSmallSize, isPlain, measureBox, measureNodeText, measureSmallText } from './measure.ts'
@@ -46,6 +46,8 @@ export interface FlowchartOptions {
   rowWidth?: number
   /** Puts the names of horizontal turned groups at their left, which saves height. */
   hasSideNames?: boolean
+  /** Gives a self-loop with a label one side of its node to itself. */
+  separatesLoops?: boolean
 }
 
 /** What every attempt at one layout shares. */
@@ -156,16 +158,21 @@ function createPadding({ turned, options }: Chart, id: string, sizes: Map<string
 }
 
 /** Returns take the two sides in turn. ELK lets them cross a self-loop's label, so that loop prefers a free side. */
-function assignReturnSides({ links, turned }: Chart): Map<Link, number> {
+function assignReturnSides({ links, turned, options }: Chart): Map<Link, number> {
   const returns = links.filter(({ isReturn, ends }) => isReturn && !ends.some(id => turned.has(id)))
+  const loops = returns.filter(({ from, to, versions }) => from === to && versions.some(edge => edge?.lines.length))
   const sides = new Map(returns.map((link, index) => [link, index % 2]))
 
-  for (const loop of returns.filter(
-    ({ from, to, versions }) => from === to && versions.some(edge => edge?.lines.length),
-  )) {
-    const others = returns.filter(({ from, to }) => from !== to && [from, to].includes(loop.from))
-    const usedSides = new Set(others.map(other => sides.get(other)))
-    if (usedSides.size === 1) sides.set(loop, usedSides.has(0) ? 1 : 0)
+  for (const loop of loops) {
+    const others = returns.filter(other => other !== loop && [other.from, other.to].includes(loop.from))
+    const usedSides = new Set(others.filter(({ from, to }) => from !== to).map(other => sides.get(other)))
+
+    if (options.separatesLoops) {
+      for (const other of others) sides.set(other, 1)
+      sides.set(loop, 0)
+    } else if (usedSides.size === 1) {
+      sides.set(loop, usedSides.has(0) ? 1 : 0)
+    }
   }
   return sides
 }
@@ -274,7 +281,13 @@ function moveCrossedLabel(edge: PlacedEdge, { nodes, edges, ...area }: Placement
   if (!text || !lines.some(line => crosses(line, text, 0))) return
 
   const boxes = [...nodes.filter(node => !node.isGroup), ...others.flatMap(other => other.text ?? [])]
-  edge.text = placeLabel(findLongestSegment(edge.points), text, { boxes, lines: [...lines, edge.points], area }) ?? text
+  const obstacles = { boxes, lines: [...lines, edge.points], area }
+  edge.text = placeLabel(findLongestSegment(edge.points), text, obstacles) ?? slideLabel(text, obstacles) ?? text
+}
+
+function hasCrossedLoopLabel({ edges }: Placement): boolean {
+  const labels = edges.filter(({ from, to }) => from === to).flatMap(({ text }) => text ?? [])
+  return labels.some(label => edges.some(({ points }) => crosses(points, label, 0)))
 }
 
 function findLongestSegment(points: Position[]): Position[] {
@@ -337,6 +350,9 @@ export async function placeFlowcharts(series: Graph[], options: FlowchartOptions
     const layout = await layOutGroups(createElkGraph(chart, paddings))
     if (!layout) return undefined
     const placements = series.map((_, position) => readPlacement(layout, chart, position))
+    if (!options.separatesLoops && placements.some(hasCrossedLoopLabel))
+      return placeFlowcharts(series, { ...options, separatesLoops: true })
+
     let isDone = true
     for (const { nodes, edges } of placements) {
       for (const group of nodes.filter(node => node.isGroup)) {

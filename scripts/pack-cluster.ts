@@ -44,7 +44,7 @@ async function writePackage(folder: string): Promise<void> {
     ...fields,
     private: undefined,
     devDependencies: undefined,
-    engines: { node: '>=22' },
+    engines: { node: '>=26' },
     exports: { '.': { types: './index.d.ts', default: './index.js' } },
     files: ['*.js', '*.d.ts', '*.LICENSE'],
     dependencies: Object.fromEntries([...imported].sort().map(name => [name, dependencies[name]])),

@@ -27,7 +27,9 @@ async function loadFonts(svg: string): Promise<FontsByWeight> {
   const subset = async (weight: string): Promise<Buffer> =>
     subsetFont(bytes, svg, { targetFormat: 'truetype', variationAxes: { wght: Number(weight), opsz: 32 } })
   return new Map(
-    await Promise.all([...weights].map(async weight => [weight, fontkit.create(await subset(weight))] as const)),
+    await Promise.all(
+      [...weights].map(async weight => [weight, fontkit.create(await subset(weight)) as fontkit.Font] as const),
+    ),
   )
 }
 

@@ -6,6 +6,7 @@ import { build } from 'vite'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { resolveProjectPath } from '#base/paths'
 import { compile } from '#compiler'
+import { getCharWidth, getFontVariant } from '#compiler/measure'
 import { compileArticle } from '../../packages/cli/src/deck/compile.ts'
 import { createFontLookup } from '../../packages/cli/src/deck/font-lookup.ts'
 import { createBrandingPlugin } from '../../packages/cli/src/slidev/branding-plugin.ts'
@@ -96,6 +97,27 @@ describe('branding', () => {
     const faces = createFontLookup(join(folder, 'talk.md'), join(folder, 'deck.md')).find('typewriter.woff2')
     const widths = Array.isArray(faces) && [0x69, 0x4e00].map(codePoint => faces[0]!.measure!(codePoint, 400))
     expect(widths).toEqual([expect.closeTo((0.525 * 0.546) / 0.431), undefined])
+  })
+
+  it('measures each weight of a variable font file', async () => {
+    await copyFile(
+      resolveProjectPath('node_modules/@fontsource-variable/inter/files/inter-latin-wght-normal.woff2'),
+      join(folder, 'variable.woff2'),
+    )
+    const faces = createFontLookup(join(folder, 'talk.md'), join(folder, 'deck.md')).find('variable.woff2')
+
+    for (const weight of [400, 680]) {
+      const builtIn = getCharWidth(getFontVariant('sans', weight, 14), 0x48)
+      expect(Array.isArray(faces) && faces[0]!.measure!(0x48, weight)).toBeCloseTo(builtIn)
+    }
+  })
+
+  it('rejects a font collection', async () => {
+    await writeFile(join(folder, 'many.ttf'), 'ttcf\0\x01\0\0\0\0\0\0')
+
+    expect((await compileToFolder(createArticle('font: many.ttf'))).warnings).toEqual([
+      expect.stringContaining('font many.ttf is not a valid font'),
+    ])
   })
 
   it('includes the bold face if it is in the same folder', async () => {

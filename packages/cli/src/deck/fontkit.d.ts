@@ -7,6 +7,7 @@ declare module 'fontkit' {
     readonly 'italicAngle': number
     readonly 'OS/2': { usWeightClass: number; xHeight?: number }
     readonly 'fvar'?: { axis: { axisTag: string; minValue: number; maxValue: number; defaultValue: number }[] }
+    'getVariation': (axes: object) => Font
     'hasGlyphForCodePoint': (codePoint: number) => boolean
     'glyphForCodePoint': (codePoint: number) => { advanceWidth: number; bbox: { maxY: number } }
     'layout': (text: string) => { glyphs: { path: Path }[]; positions: { xAdvance: number }[] }

@@ -7,17 +7,16 @@ import { build } from 'rolldown'
 
 const require = createRequire(import.meta.url)
 
+const RE_FONT_URL = /(?<=url\()[^)]+/g
+
+/** The style sheet that slides load, so that Mermaid measures each character in the font that will show it. */
 function createFontFaceCss(): string {
-  const folder = join(dirname(require.resolve('@fontsource-variable/inter/package.json')), 'files')
-  return ['latin', 'latin-ext']
-    .map(subset => {
-      const data = readFileSync(join(folder, `inter-${subset}-opsz-normal.woff2`)).toString('base64')
-      return (
-        `@font-face { font-family: 'Inter Variable'; font-weight: 100 900; ` +
-        `src: url(data:font/woff2;base64,${data}) format('woff2') }`
-      )
-    })
-    .join('\n')
+  const path = require.resolve('@fontsource-variable/inter/opsz.css')
+
+  return readFileSync(path, 'utf8').replace(
+    RE_FONT_URL,
+    file => `data:font/woff2;base64,${readFileSync(join(dirname(path), file), 'base64')}`,
+  )
 }
 
 /** Uses Rolldown directly, since Vite's `build` would set NODE_ENV for the dev server in the same process. */
@@ -43,10 +42,8 @@ async function loadMermaid(page: DiagramPage): Promise<void> {
 
 /** Loads Mermaid, our page script and the fonts into a browser page, without network requests. */
 export async function preparePage(page: DiagramPage): Promise<void> {
-  await page.setContent(
-    `<style>${createFontFaceCss()}</style><p style="font: 560 20px 'Inter Variable'">é</p><main></main>`,
-  )
+  await page.setContent(`<style>${createFontFaceCss()}</style><main></main>`)
   const [content] = await Promise.all([bundlePageScript(), loadMermaid(page)])
   await page.evaluate(content)
-  await page.evaluate(async () => void (await document.fonts.ready))
+  await page.evaluate(async () => void (await Promise.all([...document.fonts].map(face => face.load()))))
 }

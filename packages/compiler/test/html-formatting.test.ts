@@ -147,3 +147,27 @@ describe('a figure', () => {
     expect(getSectionMarkdown(createFigure('<!-- <figcaption>*Secret*</figcaption> -->'))).not.toContain('Secret')
   })
 })
+
+it.each([
+  ['x<sub>1</sub><sup>2</sup>'],
+  ['<u>a</u><mark>b</mark>'],
+  ['<em>a</em><u>b</u>'],
+  ['<em>x</em><sub>1</sub>'],
+  ['x<sup>2</sup><em>y</em>'],
+  ['<u>a</u><strong><u>b</u><mark>c</mark></strong>'],
+  ['<kbd>Ctrl</kbd><kbd>C</kbd>', '<code>Ctrl</code><code>C</code>'],
+  [
+    '<font color="red">a</font><font color="blue">b</font>',
+    '<span style="color: var(--text-red)">a</span><span style="color: var(--text-blue)">b</span>',
+  ],
+])('keeps adjacent formats apart: %s', (html, expected = html) => {
+  expect(getReadingHtml(`Take ${html} now.`)).toBe(`<p>Take ${expected} now.</p>`)
+  expect(getReadingHtml(`<ul><li>Take ${html} now.</li></ul>`)).toContain(`Take ${expected} now.`)
+  expect(getReadingHtml(`<figure><figcaption>Take ${html} now.</figcaption></figure>`)).toContain(
+    `Take ${expected} now.`,
+  )
+})
+
+it('keeps an index apart from its exponent on slides', () => {
+  expect(getSectionText('Take x<sub>1</sub><sup>2</sup> now.')).toBe('Take x₁² now.')
+})

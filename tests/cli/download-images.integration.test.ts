@@ -374,11 +374,11 @@ describe('a request', () => {
   })
 
   it('gives up on a body that stalls', async () => {
-    const { origin } = await serveImages(response =>
-      response.write(PNG, () => void vi.advanceTimersByTimeAsync(30_000)),
-    )
-    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
-    onTestFinished(() => void vi.useRealTimers())
+    const deadline = new AbortController()
+    const { origin } = await serveImages(response => response.write(PNG, () => deadline.abort()))
+    using timeout = vi.spyOn(AbortSignal, 'timeout').mockReturnValue(deadline.signal)
+
     await expect(fetchImage(origin)).rejects.toThrow('30 seconds')
+    expect(timeout).toHaveBeenCalledExactlyOnceWith(30_000)
   })
 })

@@ -87,9 +87,7 @@ function explainFailure(error: unknown): string {
  * @throws UserError with the reason for any failure
  */
 export async function fetchImage(url: string): Promise<Buffer> {
-  const controller = new AbortController()
-  const { signal } = controller
-  const timer = setTimeout(() => controller.abort(), TIMEOUT_SECONDS * 1000)
+  const signal = AbortSignal.timeout(TIMEOUT_SECONDS * 1000)
 
   try {
     const response = await followRedirects(new URL(url).href, signal)
@@ -100,7 +98,5 @@ export async function fetchImage(url: string): Promise<Buffer> {
     if (error instanceof RateLimitError) throw error
     const reason = signal.aborted ? `it took more than ${TIMEOUT_SECONDS} seconds. Try again` : explainFailure(error)
     throw new UserError(reason, { cause: error })
-  } finally {
-    clearTimeout(timer)
   }
 }

@@ -25,6 +25,8 @@ const EMPHASIS: [RegExp, string][] = [
   [/(\s+)<\/(strong|b|em|i)>/g, '</$2>$1'],
 ]
 const RE_ADJACENT_LISTS = /<\/(ul|ol)>\s*<\1>/g
+/** Without its tag, an exponent in one of these would merge with a base in the same format. */
+const FORMATTING = ['strong', 'emphasis', 'delete', 'inlineCode']
 
 function convertWordListItem(_: string, text: string): string {
   const bullet = RE_WORD_BULLET.exec(text)?.[1] ?? ''
@@ -40,9 +42,10 @@ function convertScript(state: State, element: Element): PhrasingContent[] {
   const children = state.all(element) as PhrasingContent[]
   const { tagName } = element
   const text = toPlainText({ type: tagName === 'sup' ? 'superscript' : 'subscript', children })
-  if (children.some(({ type }) => type !== 'text')) return children
+  if (children.some(({ type }) => type !== 'text' && !FORMATTING.includes(type))) return children
+
   const createHtmlNode = (value: string): PhrasingContent => ({ type: 'html', value })
-  const hasUnicodeForm = !/^[\^_]/.test(text)
+  const hasUnicodeForm = children.every(({ type }) => type === 'text') && !/^[\^_]/.test(text)
   return hasUnicodeForm
     ? [{ type: 'text', value: text }]
     : [createHtmlNode(`<${tagName}>`), ...children, createHtmlNode(`</${tagName}>`)]

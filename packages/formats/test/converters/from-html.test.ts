@@ -45,3 +45,10 @@ it('types raised and lowered signs as people do, and leaves links within the tex
   const html = `${words}<p id="more"><a href="#more">More</a></p>`
   expect(htmlToMarkdown(html)).toBe('CO₂, 10⁻³ m², the 1<sup>er</sup> of May\n\n[More](#more)\n')
 })
+
+it.each([
+  ['<b>10</b><sup><b>2</b></sup>', '**10**<sup>**2**</sup>'],
+  ['<code>m</code><sub><code>2</code></sub>', '`m`<sub>`2`</sub>'],
+])('keeps the script of %s apart from its base', (html, markdown) => {
+  expect(htmlToMarkdown(`<p>${html}</p>`)).toBe(`${markdown}\n`)
+})

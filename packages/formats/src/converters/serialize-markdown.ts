@@ -10,13 +10,13 @@ import { serializeMergedTable } from './serialize-merged-table.ts'
 /** Text that would be read as math, a comment, a template tag, an emoji code or another tool's markup. */
 const DIALECT_SYNTAX: Unsafe[] = [
   ...[...'$\\{^~|'].map(character => ({ character })),
-  { character: '%', after: '(?=[%>])' },
-  { character: '=', after: '(?==)' },
-  { character: '+', after: '(?=\\+)' },
-  { character: ':', after: '(?=[\\w+-]*:)' },
+  { character: '%', after: '[%>]' },
+  { character: '=', after: '=' },
+  { character: '+', after: '\\+' },
+  { character: ':', after: '[\\w+-]*:' },
   { character: '@', after: '[a-z]+\\b(?!\\.)' },
-  { character: '-', after: '(?=-)' },
-  { character: '-', after: '(?=>)', atBreak: true },
+  { character: '-', after: '-' },
+  { character: '-', after: '>', atBreak: true },
   ...[...'?!%:./'].map(character => ({ character, atBreak: true })),
 ].map(pattern => ({ ...pattern, inConstruct: 'phrasing' }))
 

@@ -17,6 +17,9 @@ it.each([
   '<a href="java&#115;cript:unsafe()"><set attributeName="href" to="unsafe"/></a>',
   '<use xmlns:l="http://www.w3.org/1999/xlink" l:href="unsafe.svg#a"/>',
   '<image href="unsafe.png"/>',
+  '<g xmlns=""><text>unsafe</text></g>',
+  '<undeclared:text>unsafe</undeclared:text>',
+  '<style><![CDATA[g { fill: url(unsafe) }]]></style>',
   '<g fill="URL( unsafe.svg#a)" style="mask: \\75 r\\l(unsafe.png)"/>',
   '<style>@import "a;unsafe.css"; g { fill: u<!-- -->r<![CDATA[l(unsafe)]]> }</style>',
   '<?xml-stylesheet href="unsafe.css"?>',
@@ -33,6 +36,7 @@ it.each([
   "<style>@font-face { src: url('data:font/woff2;base64,AAAA') }</style>",
   '<foreignObject><div xmlns="http://www.w3.org/1999/xhtml">é &lt; b</div></foreignObject>',
   '<animate attributeName="opacity" to="0"></animate>',
+  '<text>caf\uFFFD</text>',
 ])('keeps %s', content => {
   expect(sanitize(wrap(content))).toBe(wrap(content))
 })

@@ -1,7 +1,9 @@
+import type { Element } from '@xmldom/xmldom'
 import type { DrawingProblem } from '#compiler'
 import type { PartStyle } from './types.ts'
 import { closestMatch } from 'leven'
-import { getLine, isElement, isText, quote, readAttribute, readProperty } from './parse-svg.ts'
+import { isElement, isText } from '#base/xml'
+import { getLine, quote, readAttribute, readProperty } from './parse-svg.ts'
 import { CLASSES, MAX_CLICKS, parseChanges, ROOT_CLASSES, splitClasses } from './read-style.ts'
 
 const RE_GEOMETRY =

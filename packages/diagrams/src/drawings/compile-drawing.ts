@@ -1,3 +1,4 @@
+import type { Element } from '@xmldom/xmldom'
 import type { DrawingLabel, DrawingProblem, FoundDrawing } from '#compiler'
 import type { Bounds, DrawingLookups, DrawingPart, TextPart } from './types.ts'
 import { checkLayout } from './check-layout.ts'

@@ -22,7 +22,7 @@ function normalizeFunction([, name, values]: RegExpExecArray): string | undefine
 }
 
 /**
- * Rewrites a transform for svgpath, which needs separators between numbers, and silently skips what it can't read.
+ * Rewrites a transform for svgpath, which silently skips what it can't read, even for a trailing comma.
  * @returns undefined if the transform is not valid
  */
 export function normalizeTransform(transform: string): string | undefined {

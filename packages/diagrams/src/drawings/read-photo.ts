@@ -1,3 +1,4 @@
+import type { Element } from '@xmldom/xmldom'
 import type { DrawingProblem, FoundImage } from '#compiler'
 import type { Region } from '#compiler/photos'
 import type { PartStyle, ShapePart } from './types.ts'

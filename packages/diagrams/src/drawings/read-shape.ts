@@ -1,3 +1,4 @@
+import type { Element } from '@xmldom/xmldom'
 import type { Point } from '#base/geometry'
 import type { Region } from '#compiler/photos'
 import type { PartStyle, ShapePart } from './types.ts'
@@ -51,9 +52,9 @@ function traceShape(element: Element, kind?: string): string {
     case 'line':
       return `M${['x1', 'y1', 'x2', 'y2'].map(name => readLength(element, name)).join(' ')}`
     case 'polyline':
-      return `M${element.getAttribute('points')}`
+      return `M${readAttribute(element, 'points') ?? ''}`
     case 'polygon':
-      return `M${element.getAttribute('points')}Z`
+      return `M${readAttribute(element, 'points') ?? ''}Z`
     case 'path':
       return readAttribute(element, 'd') ?? ''
     default:

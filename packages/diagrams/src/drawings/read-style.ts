@@ -1,3 +1,4 @@
+import type { Element } from '@xmldom/xmldom'
 import type { ClickRange, Matrix, PartStyle } from './types.ts'
 import { appendTransform } from './geometry.ts'
 import { normalizeTransform } from './normalize-transform.ts'

@@ -1,4 +1,5 @@
 /** `data-class` changes an element's classes on a click. The drawing is read once for each state between such clicks. */
+import type { Element } from '@xmldom/xmldom'
 import type { ClickRange, DrawingPart } from './types.ts'
 import { readChanges } from './read-style.ts'
 

@@ -1,3 +1,4 @@
+import type { Element } from '@xmldom/xmldom'
 import type { TextPaint } from './types.ts'
 import { readProperty } from './parse-svg.ts'
 

@@ -1,4 +1,5 @@
 /** Removes the private content that pandoc would import from an OpenDocument file, and marks its title. */
+import type { Element } from '@xmldom/xmldom'
 import type { WarningSink } from './types.ts'
 import { XMLSerializer } from '@xmldom/xmldom'
 import { strToU8, zipSync } from 'fflate'
@@ -7,7 +8,7 @@ import { listZipEntries } from './read-zip.ts'
 import { createSizeBudget } from './size-budget.ts'
 import { MAX_UNPACKED_BYTES } from './unpack.ts'
 import { MAX_XML_BYTES } from './word/convert.ts'
-import { findDescendants, getAttribute, getChildren, parseXml, removeElement } from './word/xml.ts'
+import { findDescendants, getAttribute, getChildren, parsePart, removeElement } from './word/xml.ts'
 
 const readAttribute = (element: Element, name: string) => getAttribute(element, name)?.value ?? ''
 
@@ -89,7 +90,7 @@ export function prepareOpenDocument(bytes: Uint8Array, warnings: WarningSink): U
   const [spend, spendOnXml] = [createSizeBudget(MAX_UNPACKED_BYTES), createSizeBudget(MAX_XML_BYTES)]
   entries.forEach(({ name, size }) => (name.endsWith('.xml') ? spendOnXml : spend)(size))
   const parts = Object.fromEntries(entries.map(({ name, read }) => [name, read()]))
-  const roots = [parts['styles.xml'], parts['content.xml']].flatMap(part => (part ? [parseXml(part)] : []))
+  const roots = [parts['styles.xml'], parts['content.xml']].flatMap(part => (part ? [parsePart(part)] : []))
   const content = roots.at(-1)
   if (!content || !parts['content.xml']) throw new Error('not an OpenDocument file')
   const readStyle = createStyleReader(roots)

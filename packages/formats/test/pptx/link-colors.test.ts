@@ -1,3 +1,4 @@
+import type { Element } from '@xmldom/xmldom'
 import type { PptxSlide, TextRun } from '../../src/pptx/types.ts'
 import { expect, it } from 'vitest'
 import { createPptx } from '../../src/pptx/create-pptx.ts'

@@ -1,3 +1,4 @@
+import type { Element } from '@xmldom/xmldom'
 import type { PptxSlide, Shape, TextRun } from '../../src/pptx/types.ts'
 import type { TestMaster } from './create-template.ts'
 import { describe, expect, it } from 'vitest'

@@ -1,4 +1,5 @@
 /** Finds the colour behind text: `RRGGBB`, a pattern, or undefined where the layer below shows through. */
+import type { Element } from '@xmldom/xmldom'
 import type { Styles } from './styles.ts'
 import { BLACK, isInvisibleOn, WHITE } from '../colours.ts'
 import { findProperty } from './styles.ts'

@@ -1,3 +1,4 @@
+import type { Element } from '@xmldom/xmldom'
 import type { FootnoteReference, Image, RootContent } from 'mdast'
 import type { Crop } from '../types.ts'
 import type { WarningLog } from '../warnings.ts'

@@ -1,3 +1,4 @@
+import type { Element } from '@xmldom/xmldom'
 import type { FootnoteDefinition } from 'mdast'
 import type { ZipEntry } from '../read-zip.ts'
 import type { SizeBudget } from '../size-budget.ts'

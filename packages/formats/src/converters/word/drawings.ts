@@ -1,4 +1,5 @@
 /** Reads images, text boxes and SmartArt, and reports the drawings that have no Markdown form. */
+import type { Element } from '@xmldom/xmldom'
 import type { Image, List, ListItem } from 'mdast'
 import type { WordContext } from './context.ts'
 import type { WordBlock } from './paragraphs.ts'

@@ -1,4 +1,5 @@
 /** A field is an instruction, which Word doesn't show, followed by its last result, which it does. */
+import type { Element } from '@xmldom/xmldom'
 import type { WordContext } from './context.ts'
 import { decodeSymbols } from './decode-symbol-fonts.ts'
 import { GAP } from './spans-to-markdown.ts'

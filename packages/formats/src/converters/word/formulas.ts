@@ -1,4 +1,5 @@
 /** Converts Word formulas (Office Math, ECMA-376 part 1, 22.1) to TeX. */
+import type { Element } from '@xmldom/xmldom'
 import type { WarningSink } from '../types.ts'
 import { decodeSymbols } from './decode-symbol-fonts.ts'
 import {
@@ -69,7 +70,7 @@ function convertRun(run: Element, warnings: WarningSink): string {
       plain ? `\\text{${escapeTex(all)}}` : escapeTex(all),
     )
   // In an equation array, `&` is an alignment point.
-  const isAligned = getName(run.parentNode?.parentNode as Element) === 'm:eqArr'
+  const isAligned = getName(run.parentElement!.parentElement!) === 'm:eqArr'
   const tex = (isAligned ? text.split('&') : [text]).map(part => escapeTex(part.replaceAll(/ (?=\S)/g, '\xA0')))
   const command = ALPHABETS[readValue(properties, 'm:scr') ?? ''] ?? FONT_STYLES[readValue(properties, 'm:sty') ?? '']
   return tex

@@ -1,3 +1,4 @@
+import type { Element } from '@xmldom/xmldom'
 import { findChild, getAttribute, getChildren, getName, readToggle } from './xml.ts'
 
 export interface HiddenStyles {

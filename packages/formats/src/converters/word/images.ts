@@ -1,4 +1,5 @@
 /** Word keeps the whole image and only stores a crop rectangle, so the cropped-away pixels must be removed. */
+import type { Element } from '@xmldom/xmldom'
 import type { ImageFiles } from '../image-files.ts'
 import type { SizeBudget } from '../size-budget.ts'
 import type { Crop, ImportOptions } from '../types.ts'
@@ -19,7 +20,7 @@ function parseFraction(value: string, unit: number): number {
 }
 
 export function readCrop(image: Element): Crop | undefined {
-  const rectangle = findChild(image.parentNode as Element, 'a:srcRect')
+  const rectangle = findChild(image.parentElement!, 'a:srcRect')
   const [left = 0, top = 0, right = 0, bottom = 0] = EDGES.map(edge =>
     getName(image) === 'a:blip'
       ? parseFraction(rectangle?.getAttribute(edge.charAt(0)) ?? '', 100_000)
@@ -30,7 +31,7 @@ export function readCrop(image: Element): Crop | undefined {
 
 /** Whether an image is flipped, or rotated by more than a decorative tilt. */
 export function isRotated(image: Element): boolean {
-  const transform = findChild(image.parentNode?.parentNode as Element, 'spPr', 'a:xfrm')
+  const transform = findChild(image.parentElement!.parentElement!, 'spPr', 'a:xfrm')
   const degrees = Math.abs(Number(transform?.getAttribute('rot')) / 60_000) % 360
   const isFlipped = ['flipH', 'flipV'].some(name => ['1', 'true'].includes(transform?.getAttribute(name) ?? ''))
   return isFlipped || Math.min(degrees, 360 - degrees) > MAX_TILT_DEGREES

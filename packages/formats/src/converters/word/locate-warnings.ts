@@ -1,4 +1,5 @@
 /** Describes where a warning applies, in words that you can search for in Word. */
+import type { Element } from '@xmldom/xmldom'
 import type { ImportLocation } from '../types.ts'
 import type { WordParagraph } from './paragraphs.ts'
 import { getSpanText } from './spans-to-markdown.ts'

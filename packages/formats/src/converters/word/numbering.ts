@@ -1,4 +1,5 @@
 /** Computes the numbers that Word shows before list items and headings (ECMA-376 part 1, 17.9). */
+import type { Element } from '@xmldom/xmldom'
 import type { WarningSink } from '../types.ts'
 import type { Styles } from './styles.ts'
 import { formatOrdinal } from '#compiler/source'

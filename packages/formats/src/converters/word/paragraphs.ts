@@ -1,3 +1,4 @@
+import type { Element } from '@xmldom/xmldom'
 import type { RootContent } from 'mdast'
 import type { WordContext } from './context.ts'
 import type { ListMarker } from './numbering.ts'

@@ -1,5 +1,6 @@
 /** The parts of an Office file, and the relationships between them. */
-import { getChildren, parseXml } from './xml.ts'
+import type { Element } from '@xmldom/xmldom'
+import { getChildren, parsePart } from './xml.ts'
 
 /** Part path → content. */
 export type WordPackage = Map<string, Uint8Array>
@@ -13,7 +14,7 @@ export interface Relationships {
 
 export function readXmlPart(parts: PartReader, path: string | undefined): Element | undefined {
   const bytes = parts.get(path ?? '')
-  return bytes && parseXml(bytes)
+  return bytes && parsePart(bytes)
 }
 
 function resolvePartPath(folder: string, target: string): string {

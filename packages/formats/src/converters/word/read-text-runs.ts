@@ -1,4 +1,5 @@
 /** Reads the content of a paragraph as a flat list of formatted spans. */
+import type { Element } from '@xmldom/xmldom'
 import type { PhrasingContent } from 'mdast'
 import type { WordContext } from './context.ts'
 import type { WordBlock } from './paragraphs.ts'
@@ -171,7 +172,7 @@ export function readParagraphContent(
       case 'm:oMath': {
         const padded = convertFormula(element, context.warnings)
         const tex = padded.replace(/^(?:\\ |\s)+/, '').replace(/(?:\\ |\s)+$/, '')
-        const delimiter = getName(element.parentNode as Element) === 'm:oMathPara' ? '$$' : '$'
+        const delimiter = getName(element.parentElement!) === 'm:oMathPara' ? '$$' : '$'
         // A space that was typed inside the formula separates it from the text.
         const typed = element.textContent ?? ''
         if (/^\s/.test(typed) && !padded.startsWith(tex)) add(createText(' '), format)

@@ -1,4 +1,5 @@
 /** Removes text in the colour of its background. On a worksheet, white text is often the answer. */
+import type { Element } from '@xmldom/xmldom'
 import type { Styles } from './styles.ts'
 import { BLACK, isInvisibleOn, WHITE } from '../colours.ts'
 import { readCellShading, readDrawingBackground, readHighlight, readShading } from './backgrounds.ts'

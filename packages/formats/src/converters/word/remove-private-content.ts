@@ -1,4 +1,5 @@
 /** Removes what Word doesn't show in the final document: hidden text and objects, and tracked deletions. */
+import type { Element } from '@xmldom/xmldom'
 import type { HiddenStyles } from './hidden-styles.ts'
 import { findChild, findDescendants, getAttribute, getChildren, getName, readToggle, removeElement } from './xml.ts'
 
@@ -83,9 +84,9 @@ function removeEmptyShell(element: Element): void {
 /** Returns the paragraph that contains an element, or the first one in a row. */
 function findParagraph(element: Element): Element | undefined {
   if (getName(element) === 'w:tr') return findDescendants(element, ['w:p'])[0]
-  let parent: Node | null = element
-  while (parent && getName(parent as Element) !== 'w:p') parent = parent.parentNode
-  return (parent as Element | null) ?? undefined
+  let parent: Element | null = element
+  while (parent && getName(parent) !== 'w:p') parent = parent.parentElement
+  return parent ?? undefined
 }
 
 /** Edits a document part in place, and calls `report` wherever it had hidden content other than tracked deletions. */

@@ -1,3 +1,4 @@
+import type { Element } from '@xmldom/xmldom'
 import { findChild, findChildren, getAttribute, readValue } from './xml.ts'
 
 export interface Styles {

@@ -1,3 +1,4 @@
+import type { Element } from '@xmldom/xmldom'
 import type { PhrasingContent, RootContent, Table } from 'mdast'
 import type { WordContext } from './context.ts'
 import type { WordBlock } from './paragraphs.ts'

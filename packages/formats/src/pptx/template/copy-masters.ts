@@ -1,4 +1,5 @@
 /** Copies a template's masters, and the listed kinds of parts that they use. Nothing else of the file is read. */
+import type { Element, Node } from '@xmldom/xmldom'
 import type { PartType, PptxPackage, Relationship } from '../pptx-package.ts'
 import type { TemplateArchive } from './open-archive.ts'
 import { XMLSerializer } from '@xmldom/xmldom'
@@ -57,7 +58,7 @@ function copyImage(path: string, { source, target }: CopyContext): string | unde
 function removeReference(element: Element, root: Element): boolean {
   let dependent = element
   while (dependent.parentNode !== root && !DEPENDENT_ELEMENTS.test(getName(dependent)))
-    dependent = dependent.parentNode as Element
+    dependent = dependent.parentElement!
 
   const name = getName(dependent)
   // A list of fills needs all of its entries.

@@ -1,3 +1,4 @@
+import type { Element } from '@xmldom/xmldom'
 import type { SizeBudget } from '../../converters/size-budget.ts'
 import type { PartReader } from '../../converters/word/read-docx-parts.ts'
 import type { MediaFormat } from '../pptx-package.ts'

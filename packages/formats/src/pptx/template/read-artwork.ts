@@ -1,4 +1,5 @@
 /** Reads the bands, logos and other fixed shapes of a master or a layout. */
+import type { Element } from '@xmldom/xmldom'
 import type { Box } from '../types.ts'
 import type { SchemeColors } from './read-colors.ts'
 import type { Artwork } from './types.ts'

@@ -1,4 +1,5 @@
 /** Resolves DrawingML colours to `RRGGBB`. */
+import type { Element } from '@xmldom/xmldom'
 import { findChild, findDescendants, getChildren, getName } from '../../converters/word/xml.ts'
 
 export type SchemeColors = Record<string, string>

@@ -1,4 +1,5 @@
 /** Reads a template's layouts, with what their placeholders inherit from the master and the theme. */
+import type { Element } from '@xmldom/xmldom'
 import type { Placeholder } from '../types.ts'
 import type { CopiedPart } from './copy-masters.ts'
 import type { SchemeColors } from './read-colors.ts'

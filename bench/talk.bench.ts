@@ -1,6 +1,6 @@
 /** Times `npm run export` and `npm run build`, in a copy of the clone whose article it can edit. */
 import { execFileSync } from 'node:child_process'
-import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { projectRoot, resolveProjectPath } from '#base/paths'
 import { linkDependencies } from '../packages/cli/test/link-dependencies.ts'
@@ -26,8 +26,6 @@ function copyClone(clone: string): void {
 
 function measureFirstExport(clone: string, createClone: (folder: string) => void): Promise<number> {
   createClone(clone)
-  // Node 20 caches the stripped sources among the dependencies, which the clones share.
-  rmSync(resolveProjectPath('node_modules/.cache/podium/typescript'), { recursive: true, force: true })
   return measureRun({ args: ['bin/podium.js', 'export', '--output'], cwd: clone, out: `${clone}-out` })
 }
 

@@ -6,7 +6,7 @@ export const isPackage: boolean
 
 export const cacheFolder: string
 
-/** Caches V8's bytecode from Node 22.8 on. It affects the whole thread, so library entry points don't call it. */
+/** Caches V8's bytecode. It affects the whole thread, so library entry points don't call it. */
 export function enableCompileCache(): void
 
 /** The name of a source file's entry point in the bundle, such as `packages.cli.src.podium`. */

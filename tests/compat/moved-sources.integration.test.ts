@@ -16,7 +16,7 @@ function createEditedClone(files: Record<string, string>): string {
 
 function runPodium(clone: string, ...args: string[]) {
   const { status, stderr } = runNode(clone, 'bin/podium.js', ...args, '--strict', '--quiet')
-  return { status, stderr: stderr.replace(/^.*Node 2.*\n/, '') }
+  return { status, stderr }
 }
 
 it('plays a scene whose helper Git has moved into a package', () => {

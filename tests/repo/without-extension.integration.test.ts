@@ -10,7 +10,7 @@ const ARTICLE = '---\ntitle: Tea\nlang: en\n---\n\n## Brewing\n\nUse water that 
 
 function runPodium(clone: string, ...args: string[]) {
   const { status, stderr } = runNode(clone, 'bin/podium.js', ...args, '--quiet')
-  return { status, stderr: stderr.replace(/^.*Node 2.*\n/, '') }
+  return { status, stderr }
 }
 
 function removeExtension(folder: string): void {

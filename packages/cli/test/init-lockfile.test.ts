@@ -49,7 +49,7 @@ it.each([
   })
   const source = await findRemoteSource(specifier, join(folder, location))
 
-  const project = { name: 'talk', devDependencies: { 'podium-slides': specifier } }
+  const project = { name: 'talk', engines: { node: '>=26' }, devDependencies: { 'podium-slides': specifier } }
   const { packages } = JSON.parse(formatLockfile(project, { '': { name: 'podium-slides', version: '0.8.0' } }, source))
   expect(packages).toEqual({ '': project, [location]: expected && { version: '0.8.0', dev: true, ...expected } })
 })

@@ -5,13 +5,12 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
+import { CoreV1Api, KubeConfig, makeInformer } from '@kubernetes/client-node'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { writeKubeconfig } from '../src/server/kubeconfig.ts'
 import { serveCluster } from '../src/server/serve.ts'
 import { createTestCluster, onDemandClock } from './kubectl-session.ts'
 
-/** The client's packages need Node 22. */
-const client = Number.parseInt(process.versions.node) < 22 ? undefined : await import('@kubernetes/client-node')
 let folder: string
 let cluster: Simulation
 let close: () => Promise<void>
@@ -28,8 +27,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true })
 })
 
-it.runIf(client)('delivers every change to an informer exactly once (needs Node 22)', async () => {
-  const { CoreV1Api, KubeConfig, makeInformer } = client!
+it('delivers every change to an informer exactly once', async () => {
   const config = new KubeConfig()
   config.loadFromFile(join(folder, 'config'))
   const api = config.makeApiClient(CoreV1Api)

@@ -55,6 +55,7 @@ function createManifest(folder: string, specifier: string, { path, published }: 
     name: words?.join('-') ?? 'talk',
     type: 'module',
     private: true,
+    engines: readPackageJson().engines,
     scripts: {
       dev: `podium present ${path}`,
       check: `podium check ${published}`,

@@ -4,6 +4,7 @@ import type { PodiumSource } from './podium-dependency.ts'
 export interface ProjectManifest {
   [field: string]: unknown
   name: string
+  engines: Record<string, string>
   devDependencies: Record<string, string>
 }
 
@@ -30,8 +31,8 @@ export function formatLockfile(project: ProjectManifest, runtime: LockedPackages
   const { name: podiumName, ...podium } = root!
   if (source) installed[`node_modules/${podiumName}`] = { ...podium, ...source }
 
-  const { name, devDependencies } = project
-  const packages: LockedPackages = { '': { name, devDependencies } }
+  const { name, devDependencies, engines } = project
+  const packages: LockedPackages = { '': { name, devDependencies, engines } }
   for (const location of Object.keys(installed).sort(compareText))
     packages[location] = sortFields({ ...installed[location], dev: true })
 

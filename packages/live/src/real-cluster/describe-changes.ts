@@ -3,7 +3,6 @@ import type { Card, Id, Message, Writer } from '#scenes/frames'
 import type { AttributedChange } from '../attribution/writer-tracker.ts'
 import type { TimedChange } from './find-triggering-change.ts'
 import { writers } from '#scenes/frames'
-import { groupBy } from './group-by.ts'
 
 /** How many objects a summary names for each writer. */
 const MAX_SUMMARY_OBJECTS = 6
@@ -76,6 +75,6 @@ function formatCardIds(changes: readonly CardChange[]): string {
 
 /** Says who wrote what. */
 export function formatSummary(changes: readonly CardChange[]): string {
-  const byWriter = groupBy(changes, ({ written }) => written.by ?? '?')
+  const byWriter = Map.groupBy(changes, ({ written }) => written.by ?? '?')
   return [...byWriter].map(([writer, writes]) => `${writer} → ${formatCardIds(writes)}`).join(' · ')
 }

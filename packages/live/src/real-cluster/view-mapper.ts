@@ -4,7 +4,6 @@ import type { KubernetesObject } from '#cluster/objects'
 import type { Card, Id, Node, Pod } from '#scenes/frames'
 import { assignPodLetters } from '#scenes/frames'
 import { createCard, getShortName } from '#scenes/script'
-import { groupBy } from './group-by.ts'
 
 /** Beyond this number, letters no longer help to tell pods apart. */
 const MAX_LETTERED_PODS = 200
@@ -100,7 +99,7 @@ export function createViewMapper(home: string, isMetadataOnly: boolean) {
   /** Returns all nodes. Without permission to list them, they are derived from the pods. */
   function toNodes(objects: Iterable<Unstructured>): Node[] {
     const all = [...objects]
-    const pods = groupBy(all.filter(isPodStarted), ({ spec }) => String(spec.nodeName))
+    const pods = Map.groupBy(all.filter(isPodStarted), ({ spec }) => String(spec.nodeName))
     const machines = all
       .filter(({ kind }) => kind === 'Node')
       .sort((a, b) => naturalOrder.compare(a.metadata.name, b.metadata.name))

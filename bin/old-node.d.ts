@@ -1,1 +1,0 @@
-export function getOldNodeNotice(version: string, folder: string): string | undefined

@@ -23,16 +23,16 @@ jobs:
           - { name: Browser tests, script: 'test:e2e' }
           - { name: Package tests, script: 'test:package' }
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           # The tests of earlier releases read them from the history.
           fetch-depth: 0
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version-file: .node-version
           cache: npm
       # The recorded output is that of kubectl 1.34.
-      - uses: azure/setup-kubectl@v4
+      - uses: azure/setup-kubectl@v5
         with:
           version: v1.34.3
       - run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends etcd-server etcd-client pandoc
@@ -49,8 +49,8 @@ jobs:
           - { name: Windows, os: windows-latest }
           - { name: macOS, os: macos-latest }
     steps:
-      - uses: actions/checkout@v6
-      - uses: actions/setup-node@v6
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version-file: .node-version
           cache: npm

@@ -22,16 +22,16 @@ jobs:
       matrix:
         part: [privacy, compiler, simulator, scenes, commands, browser, dev-server, site, slides, package]
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           # The tests of earlier releases read them from the history.
           fetch-depth: 0
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version-file: .node-version
           cache: npm
       # The recorded output is that of kubectl 1.34.
-      - uses: azure/setup-kubectl@v4
+      - uses: azure/setup-kubectl@v5
         with:
           version: v1.34.3
       - run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends etcd-server etcd-client pandoc

@@ -59,7 +59,7 @@ watch(view, now => now?.leads && emit('show', { moment: now.moment, pace: now.pa
     @touchstart.stop
     @click.stop
   >
-    <LiveStage :view="view" :animation="drawing" :is-tall="isTall" :t="t" />
+    <LiveStage :view="view" :initial-drawing="drawing" :is-tall="isTall" :t="t" />
     <p class="said" :class="{ problem: isEnded || problem }" role="status">
       {{ isEnded ? t('ended') : problem || (view ? said || t('read-only') : t('starting')) }}
     </p>

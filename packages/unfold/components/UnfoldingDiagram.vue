@@ -68,8 +68,7 @@ async function loadSettings(): Promise<MermaidSettings> {
   for (const setup of setups) Object.assign(settings, await setup())
   const known = mermaid.mermaidAPI.defaultConfig
   const options = Object.fromEntries(Object.entries(attributes).filter(([name]) => name in known))
-  const theme = options.theme ?? (isDark.value && settings.theme ? 'dark' : undefined)
-  return { ...settings, ...options, ...(theme ? { theme } : {}) }
+  return { ...settings, ...options }
 }
 
 let renderCount = 0

@@ -1,13 +1,13 @@
 import type { VitePluginsSetup } from '@slidev/types'
-import { join } from 'node:path'
+import { resolveMermaidAddon } from '../src/load-mermaid.ts'
 
-/** Resolves Mermaid from Slidev's client, since pnpm hides it from the addon. */
-const setup: VitePluginsSetup = ({ clientRoot }) => ({
+/** Resolves Mermaid from Slidev's Mermaid addon, since pnpm hides it from this one. */
+const setup: VitePluginsSetup = ({ cliRoot }) => ({
   name: 'unfold:mermaid',
   enforce: 'pre',
   resolveId(id, importer) {
     return id.startsWith('mermaid/') && importer?.includes('UnfoldingDiagram')
-      ? this.resolve(id, join(clientRoot, 'index.ts'), { skipSelf: true })
+      ? this.resolve(id, resolveMermaidAddon(cliRoot), { skipSelf: true })
       : undefined
   },
 })

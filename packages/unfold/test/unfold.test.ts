@@ -8,7 +8,7 @@ import { loadMermaid } from '../src/load-mermaid.ts'
 import { readDiagram } from '../src/read-diagram.ts'
 import { getStepState } from '../src/show-step.ts'
 
-const mermaid = loadMermaid(join(import.meta.dirname, '../../../node_modules/@slidev/client'))
+const mermaid = loadMermaid(join(import.meta.dirname, '../../../node_modules/@slidev/cli'))
 const createAnimation = (code: string, marks?: string) =>
   createUnfoldAnimation(code, marks, text => readDiagram(mermaid, text))
 

@@ -1,2 +1,5 @@
-/** Slidev refuses to start outside this range. Try the packed addon on a version before you include it. */
-export const SLIDEV_RANGE = '>=52.20.1 <53.6.0'
+/**
+ * Slidev refuses to start outside this range, so it ends at a major version. Try the packed addon on a new one before
+ * you include it.
+ */
+export const SLIDEV_RANGE = '>=52.20.1 <54.0.0'

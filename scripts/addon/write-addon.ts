@@ -20,7 +20,15 @@ import '../lib/scene.css'
 export default createSceneComponent(scenes)
 `
 
-function createManifest({ version, license }: { version: string; license: string }) {
+function createManifest({
+  version,
+  license,
+  engines,
+}: {
+  version: string
+  license: string
+  engines: { node: string }
+}) {
   return {
     name,
     version,
@@ -28,7 +36,7 @@ function createManifest({ version, license }: { version: string; license: string
     description: 'How a Kubernetes cluster works, step by step, on a slide of any Slidev deck',
     license,
     keywords: ['slidev-addon', 'slidev', 'kubernetes', 'etcd', 'teaching'],
-    engines: { slidev: SLIDEV_RANGE },
+    engines: { node: engines.node, slidev: SLIDEV_RANGE },
     files: ['components', 'lib', 'pictures', 'scenes'],
   }
 }

@@ -1,14 +1,25 @@
+import { readFileSync } from 'node:fs'
 import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { create as createFont } from 'fontkit'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { packScenes } from '../../scripts/addon/pack-scenes.ts'
+import { SLIDEV_RANGE } from '../../scripts/addon/slidev-range.ts'
 import { writeAddon } from '../../scripts/addon/write-addon.ts'
 import { BUDGETS } from '../budgets.ts'
 
 const RE_IMPORT = /from "([^"]+)"/g
+const RE_FONT_FACE = /font-family: '([^']+)'.*url\('([^']+)'\).*unicode-range: ([^;]+)/g
+const RE_CODE_POINT_SPAN = /U\+(\w+)(?:-(\w+))?/g
 
 const listImports = (code: string) => [...code.matchAll(RE_IMPORT)].map(([, name]) => name!)
+
+function isInUnicodeRange(codePoint: number, range: string): boolean {
+  return [...range.matchAll(RE_CODE_POINT_SPAN)].some(
+    ([, first, last = first]) => Number(`0x${first}`) <= codePoint && codePoint <= Number(`0x${last}`),
+  )
+}
 
 let folder: string
 beforeAll(async () => {
@@ -66,4 +77,23 @@ it('scopes all styles to the scene', async () => {
     .map(one => one.trim())
   expect(selectors.length).toBeGreaterThan(5)
   expect(selectors.filter(selector => !/\.(?:podium-|view-)/.test(selector))).toEqual([])
+})
+
+it('requires Node 26 and its range of Slidev', async () => {
+  const { engines } = JSON.parse(await readFile(join(folder, 'package.json'), 'utf8'))
+  expect(engines).toEqual({ node: '>=26', slidev: SLIDEV_RANGE })
+})
+
+it.each([
+  ['Podium Inter', 'aéœŁ’“…−←→↑↓≠≤≥✓'],
+  ['Podium Mono', 'aéœŁ’“…−←→↑↓≠≤≥'],
+])('has glyphs in %s for %s', async (family, characters) => {
+  const style = await readFile(join(folder, 'lib/scene.css'), 'utf8')
+  const faces = [...style.matchAll(RE_FONT_FACE)]
+    .filter(([, name]) => name === family)
+    .map(([, , file, range]) => ({ font: createFont(readFileSync(join(folder, 'lib', file!))), range: range! }))
+
+  const hasGlyph = (codePoint: number) =>
+    faces.some(({ font, range }) => isInUnicodeRange(codePoint, range) && font.hasGlyphForCodePoint(codePoint))
+  expect([...characters].filter(character => !hasGlyph(character.codePointAt(0)!))).toEqual([])
 })

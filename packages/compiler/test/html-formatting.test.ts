@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { buildReadingView } from '../src/build-reading-view.ts'
+import { compile } from '../src/compile.ts'
 import { getSectionMarkdown, getSectionText, getSectionWarnings } from './compile-section.ts'
 import { renderSlideContent } from './render-slide.ts'
 
@@ -170,4 +171,17 @@ it.each([
 
 it('keeps an index apart from its exponent on slides', () => {
   expect(getSectionText('Take x<sub>1</sub><sup>2</sup> now.')).toBe('Take x₁² now.')
+})
+
+it('keeps a link to a phone number in the reading view', () => {
+  expect(getReadingHtml('[Call](tel:+15550100) or [run](javascript:run()).')).toBe(
+    '<p><a href="tel:+15550100">Call</a> or run.</p>',
+  )
+})
+
+it.each(['file:///home/ada/cat.png', 'C:/Photos/cat.png'])('finds the image %s beside HTML', url => {
+  const findImage = (asked: string) =>
+    asked === url ? { url: './images/cat.png', width: 800, height: 500 } : { problem: 'not found' }
+
+  expect(compile(`## A\n\nA <b>cat</b>: ![Cat](${url})`, { file: 'a.md', findImage }).text).toContain('images/cat.png')
 })

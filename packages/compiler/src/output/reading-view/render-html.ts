@@ -166,7 +166,8 @@ export function renderHtml(blocks: readonly RootContent[], options: HtmlRenderOp
   }
   const tree = toHast(
     { type: 'root', children: rewriteTree(blocks, { exit: node => resolveLink(node, options) }) },
-    { handlers: handlers as never },
+    // `resolveLink` has checked each URL, and the library's own list lacks `tel:`.
+    { handlers: handlers as never, allowDangerousProtocol: true },
   )
   return toHtml(tree, { allowDangerousHtml: true })
 }

@@ -33,7 +33,10 @@ const EXPORTS = {
   'transform/public-content.ts': ['createPublicFilter', 'findFootnoteNumbers'],
 }
 
-/** The only changes to that commit: exports that it lacks. */
+const HTML_MODULE = 'transform/html/html-to-blocks.ts'
+const RE_HTML_CONVERTER = /'(?:hast-util-to-mdast|mdast-util-to-hast)'/g
+
+/** Exports that the commit lacks. */
 const ADDITIONS: Partial<Record<string, string>> = {
   'compile.ts': 'export { resolveLanguage }',
   'outline/compile-outline.ts': 'export { demoteHeading }',
@@ -50,7 +53,11 @@ function createReleasePlugin(sources: string): Plugin {
     resolveId: id => (id === './release.js' ? RELEASE_ID : undefined),
     load: id => (id === RELEASE_ID ? index.join('\n') : undefined),
     transform(code, id) {
-      const addition = ADDITIONS[normalizePath(relative(sources, id))]
+      const file = normalizePath(relative(sources, id))
+      if (file === HTML_MODULE)
+        return code.replace(RE_HTML_CONVERTER, () => JSON.stringify(join(FOLDER, 'html-converters.ts')))
+
+      const addition = ADDITIONS[file]
       return addition && `${code}\n${addition}\n`
     },
   }
@@ -62,7 +69,7 @@ await build({
   external: id => !id.startsWith('.') && !isAbsolute(id) && !id.startsWith('\0'),
   plugins: [createReleasePlugin(join(extractCompiler(COMMIT), 'src'))],
   treeshake: { moduleSideEffects: false },
-  transform: { target: 'node20' },
+  transform: { target: 'node26' },
   output: {
     file: process.argv[2] ?? join(FOLDER, 'bundle.js'),
     minify: true,

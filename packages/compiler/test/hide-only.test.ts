@@ -119,3 +119,17 @@ it('hides a quiz that release 79d6fb1c showed as a checklist on the hidden slide
   expect({ slideMarkers, publicMarkers }).toEqual({ slideMarkers: ['m5m'], publicMarkers: ['m5m'] })
   expect(notices).toMatchObject([{ message: expect.stringMatching(/lines 5–12.*slide: hide start/) }])
 })
+
+it.each([
+  ['<ruby>学<rt>がくがく</rt>生<rt>せい</rt></ruby>', 9, 0, 12],
+  ['<kbd>Ctrl</kbd><kbd>C</kbd><kbd>V</kbd>', 13, 15, 15],
+  ['<b>x</b> ![](file:///a/$&.png)', 2, 11, 26],
+])('hides what 0.9.0 hid in text with %s', (html, seed, first, last) => {
+  const source = createHidingArticle(seed).replace(/\b(?:worker|message|deadline|budget)\b/g, html)
+  const findImage: ImageLookup = url =>
+    url.startsWith('file:') ? { problem: 'not found' } : { url, width: 800, height: 500 }
+
+  const { slideMarkers } = compileArticle(source, findImage)
+  const hidden = listMarkers(source).filter(marker => !slideMarkers.includes(marker))
+  expect(hidden).toEqual(Array.from({ length: last - first + 1 }, (_, index) => `m${first + index}m`))
+})

@@ -1,7 +1,6 @@
 /** Reads BibTeX and BibLaTeX files with Citation.js. Only cited entries are parsed, so a broken one affects no other. */
-import type { plugins } from '@citation-js/core'
-/// <reference path="./citation-js.d.ts" />
-import type { Bibliography } from '../../model/citations.ts'
+import type { InputOptions, plugins } from '@citation-js/core'
+import type { Bibliography, CslItem } from '../../model/citations.ts'
 
 let parser: typeof plugins | undefined
 
@@ -22,6 +21,9 @@ function requireParser(): typeof plugins {
   require('@citation-js/plugin-bibtex')
   return require('@citation-js/core').plugins
 }
+
+/** The library's type requires every option, although each has a default. */
+const ENTRY_OPTIONS = { forceType: '@biblatex/entries+list', generateGraph: false } as InputOptions
 
 const RE_ENTRY_START = /^(?=[ \t]*@\w+\s*[{(])/m
 const RE_ENTRY_HEAD = /^\s*@(\w+)\s*[{(]\s*([^\s,={}]*)/
@@ -87,8 +89,8 @@ export function createBibliography(files: { name: string; text: string }[]): Bib
         ...entry,
         properties: prepareFields(entry.properties),
       }))
-      const [item] = parser.input.chain(raw, { forceType: '@biblatex/entries+list', generateGraph: false })
-      return { ...item, id: key }
+      const [item] = parser.input.chain(raw, ENTRY_OPTIONS)
+      return { ...item, id: key } as CslItem
     } catch {
       // Its errors have no common type, and quote the file.
       return { problem: `its entry in ${entry.name} is not valid BibTeX. Check its commas and braces` }

@@ -8,6 +8,8 @@ import { getStandaloneColourCss } from './scene-svg.ts'
 
 /** These style sheets need all tokens, and their dark colours apply only in a page. */
 const RE_STYLE_SHEET = /^<svg[^>]* class="(?:svg-)?(drawing|diagram)\b/
+/** Each rule of diagram.css needs such a class. The style sheet is larger than most pictures. */
+const RE_DIAGRAM_CLASS = / class="[^"]*diagram/
 const TEXT_CSS =
   ':is(.view-still,.picture-step,.street-picture){font:500 18px var(--font-sans);fill:var(--ink)}.night{background:var(--paper)}'
 
@@ -15,9 +17,10 @@ const TEXT_CSS =
 export async function createStyleTag(svg: string): Promise<string> {
   const readStyles = (name: string) => readFile(join(projectRoot, `packages/client/src/styles/${name}.css`), 'utf8')
   const sheet = RE_STYLE_SHEET.exec(svg)?.[1]
+  const embeddedDiagramCss = RE_DIAGRAM_CLASS.test(svg) ? await readStyles('diagram') : ''
   const css = sheet
     ? `${await readStyles('tokens')}${await readStyles(sheet)}:root{background:var(--paper)}`
-    : `${await getStandaloneColourCss()}:root{--accent:var(--text-blue);--card:var(--raised)}${await readStyles('diagram')}`
+    : `${await getStandaloneColourCss()}:root{--accent:var(--text-blue);--card:var(--raised)}${embeddedDiagramCss}`
 
   return `<style><![CDATA[${css}${TEXT_CSS}:root{--line-weight:1.5px;--font-sans:Inter,Arial,sans-serif}]]></style>`
 }
@@ -32,16 +35,15 @@ function serializeFrames({ steps, scene }: PagePicture, shape: keyof SvgFrame): 
 
 async function writePicture(picture: PagePicture, folder: string): Promise<void> {
   const path = join(folder, getPictureFile(picture))
-  const { wide, portrait } = picture.steps[0]!.frame
+  const { portrait } = picture.steps[0]!.frame
 
   await writeFile(`${path}.wide.json`, serializeFrames(picture, 'wide'))
   if (portrait) await writeFile(`${path}.portrait.json`, serializeFrames(picture, 'portrait'))
   await picture.scene?.writeFiles?.(folder)
 
-  const styleTag = await createStyleTag(wide)
   for (const [index, { frame }] of listShownSteps(picture).entries()) {
     const end = frame.wide.lastIndexOf('</svg>')
-    await writeFile(`${path}.${index}.svg`, `${frame.wide.slice(0, end)}${styleTag}</svg>`)
+    await writeFile(`${path}.${index}.svg`, `${frame.wide.slice(0, end)}${await createStyleTag(frame.wide)}</svg>`)
   }
 }
 

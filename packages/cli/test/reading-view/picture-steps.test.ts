@@ -10,7 +10,7 @@ import { extractHtmlText } from '../../src/reading-view/html-text.ts'
 import { insertPictures } from '../../src/reading-view/passages.ts'
 import { renderDiagramSteps } from '../../src/reading-view/render-diagram-steps.ts'
 import { getPictureFile } from '../../src/reading-view/render-picture.ts'
-import { writePictures } from '../../src/reading-view/write-pictures.ts'
+import { createStyleTag, writePictures } from '../../src/reading-view/write-pictures.ts'
 
 const OPTIONS = { file: 'a.md', links: {}, slideOf: () => undefined }
 const CAPTIONS = '<!-- slide: captions -->\n\n1. One & *all*.\n2. Two.\n   - A cue.\n3. Three.'
@@ -120,4 +120,9 @@ it("defines the colours of a diagram's marks in its image", async () => {
 
   const svg = await readFile(join(folder, `${getPictureFile(picture)}.0.svg`), 'utf8')
   for (const name of ['good', 'bad', 'accent-ink']) expect(svg).toContain(`--${name}:`)
+})
+
+it('embeds the styles of diagrams only in an image that has one', async () => {
+  expect(await createStyleTag('<svg class="picture-step"><g class="diagram"></g></svg>')).toContain('.diagram')
+  expect(await createStyleTag('<svg class="view-still"><text>A diagram</text></svg>')).not.toContain('.diagram')
 })

@@ -171,8 +171,8 @@ describe("the addon in Slidev's starter deck", () => {
     const { captions } = JSON.parse(await readFile(join(projectRoot, 'dist/addon/scenes/en/node-lost.json'), 'utf8'))
     const pages = await exportWithClicks(entries.scene, ['--range', `${last}`])
     const stripWhitespace = (text: string) => text.replace(/\s/g, '')
-    // Slidev may also print the preceding slides.
-    const steps = pages.slice(-captions.length)
+    // Slidev ends its starter deck with an empty page, without the addon too.
+    const steps = pages.filter(page => stripWhitespace(page) !== '')
     expect(steps).toHaveLength(captions.length)
     captions.forEach((caption: string, at: number) =>
       expect(stripWhitespace(steps[at]!)).toContain(stripWhitespace(caption)),

@@ -1,9 +1,9 @@
 import type { Browser, Page } from 'playwright-core'
 import type { PrintServer } from '../../packages/cli/src/slidev/print-server.ts'
-import { mkdtemp, readdir, rm, writeFile } from 'node:fs/promises'
+import { mkdir, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { projectRoot } from '#base/paths'
 import { launchChromium } from '../../packages/cli/src/browser/chromium.ts'
 import { startPrintServer } from '../../packages/cli/src/slidev/print-server.ts'
@@ -91,7 +91,30 @@ flowchart TD
 Text below
 `
 
+/** Slidev draws the diagram with a single arrow. */
+const themedDeck = `---
+colorSchema: dark
+favicon: 'data:,'
+fonts: { provider: none }
+addons:
+  - unfold
+---
+
+\`\`\`mermaid
+flowchart LR
+  order --> pack
+\`\`\`
+
+\`\`\`mermaid {all}
+flowchart LR
+  order --> pack
+  pack --> ship
+\`\`\`
+`
+const FOREST_FILL = 'rgb(205, 228, 152)'
+
 let folder: string
+let tarball: string
 let server: PrintServer
 let browser: Browser
 let page: Page
@@ -99,7 +122,8 @@ beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'podium-unfold-'))
   await runCommand('npm', ['run', 'addon', 'unfold'])
   const packed = (await readdir(join(projectRoot, 'dist'))).find(file => /^slidev-addon-unfold-.*\.tgz$/.test(file))!
-  await installAddon(folder, join(projectRoot, 'dist', packed))
+  tarball = join(projectRoot, 'dist', packed)
+  await installAddon(folder, tarball)
   await writeFile(join(folder, 'slides.md'), deck)
   server = await startPrintServer(join(folder, 'slides.md'))
   browser = await launchChromium()
@@ -200,4 +224,24 @@ it('is complete when the front matter ends the clicks, and leaves room for text 
   await waitForDiagramState(3, 0)
   const { y, height } = (await page.getByText('Text below').boundingBox())!
   expect(y + height).toBeLessThan(552 - 30)
+})
+
+it('keeps the theme of the deck’s setup/mermaid.ts in dark mode, as Slidev does', async () => {
+  const themed = join(folder, 'themed')
+  await mkdir(join(themed, 'setup'), { recursive: true })
+  await installAddon(themed, tarball)
+  await writeFile(join(themed, 'setup/mermaid.ts'), "export default () => ({ theme: 'forest' })\n")
+  await writeFile(join(themed, 'slides.md'), themedDeck)
+  const themedServer = await startPrintServer(join(themed, 'slides.md'))
+  onTestFinished(() => themedServer.close())
+
+  await page.goto(new URL('/1', themedServer.url('')).href)
+  const readFill = (host: string) =>
+    page
+      .locator(`${host} .node rect`)
+      .first()
+      .evaluate(rect => getComputedStyle(rect).fill)
+
+  expect(await readFill('.mermaid')).toBe(FOREST_FILL)
+  expect(await readFill('.unfolding-diagram')).toBe(FOREST_FILL)
 })

@@ -45,11 +45,11 @@ it('leaves speaker notes alone, since they can’t show a component', async () =
 it('leaves diagrams to a Slidev with another major version of Mermaid, and warns', async () => {
   using warn = vi.spyOn(console, 'warn').mockImplementation(() => {})
   await using cli = await mkdtempDisposable(join(tmpdir(), 'podium-unfold-'))
-  for (const [name, version] of Object.entries({ '@slidev/addon-mermaid': '53.9.0', 'mermaid': '13.0.0' })) {
-    const folder = join(cli.path, 'node_modules', name)
-    await mkdir(folder, { recursive: true })
-    await writeFile(join(folder, 'package.json'), JSON.stringify({ name, version }))
-  }
+  // As with pnpm, only Slidev's Mermaid addon can resolve Mermaid.
+  const addon = join(cli.path, 'node_modules/@slidev/addon-mermaid')
+  await mkdir(join(addon, 'node_modules/mermaid'), { recursive: true })
+  await writeFile(join(addon, 'package.json'), '{}')
+  await writeFile(join(addon, 'node_modules/mermaid/package.json'), '{ "version": "13.0.0" }')
 
   const html = await renderFence(FLOW, { info: 'mermaid {2|3} {scale: 0.8}', cliRoot: cli.path })
 

@@ -35,11 +35,7 @@ export function createHoldExportPlugin({ mode, utils }: ResolvedSlidevOptions): 
     configureServer({ middlewares }) {
       // Never responds. The page aborts the request.
       middlewares.use(HOLD_URL, () => {})
-      // Slidev serves this HTML without running `transformIndexHtml` hooks.
-      utils.indexHtml = utils.indexHtml.replace(
-        '<head>',
-        () => `<head><script>(${holdPrint})(${JSON.stringify(HOLD_URL)})</script>`,
-      )
     },
+    transformIndexHtml: () => [{ tag: 'script', children: `(${holdPrint})(${JSON.stringify(HOLD_URL)})` }],
   }
 }

@@ -38,20 +38,14 @@ function renderLoadingScreen({ config, headmatter }: SlidevData): string {
 }
 
 /** Puts the deck's title and a progress bar in the first response. The browser then loads hundreds of modules. */
-export function createLoadingScreenPlugin({ data, mode, utils }: ResolvedSlidevOptions): Plugin {
+export function createLoadingScreenPlugin({ data, mode }: ResolvedSlidevOptions): Plugin {
   return {
     name: 'podium:loading-screen',
     apply: () => mode === 'dev',
-    configureServer: {
-      // After the other plugins have changed the page.
+    transformIndexHtml: {
+      // Vite would otherwise compile the styles first, and replace a `%NAME%` in the title.
       order: 'post',
-      handler() {
-        const { indexHtml } = utils
-        // Slidev generates its page only once, but the title and theme can change with any save.
-        Object.defineProperty(utils, 'indexHtml', {
-          get: () => indexHtml.replace(APP_ELEMENT, () => renderLoadingScreen(data) + APP_ELEMENT),
-        })
-      },
+      handler: html => html.replace(APP_ELEMENT, () => renderLoadingScreen(data) + APP_ELEMENT),
     },
   }
 }

@@ -1,4 +1,3 @@
-import type { ResolvedSlidevOptions } from '@slidev/types'
 import type { Plugin } from 'vite'
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
@@ -7,8 +6,13 @@ import { DROPPED_REQUEST_KEY, LAST_SLIDE_KEY, loadWithRetry } from '#client/slid
 const WORKER_URL = '/podium-steady.js'
 const RE_ENTRY_SCRIPT = /<script type="module" src="([^"]+)"><\/script>/
 
+function renderLoader(entry: string): string {
+  const scriptArguments = JSON.stringify([entry, WORKER_URL, LAST_SLIDE_KEY, DROPPED_REQUEST_KEY])
+  return `<script>(${loadWithRetry})(...${scriptArguments})</script>`
+}
+
 /** Keeps a talk running through network changes by retrying dropped requests. */
-export function createReconnectPlugin({ utils }: Pick<ResolvedSlidevOptions, 'utils'>): Plugin {
+export function createReconnectPlugin(): Plugin {
   return {
     name: 'podium:reconnect',
     apply: 'serve',
@@ -21,12 +25,11 @@ export function createReconnectPlugin({ utils }: Pick<ResolvedSlidevOptions, 'ut
         if (request.url === WORKER_URL) response.setHeader('Content-Type', 'text/javascript').end(worker)
         else next()
       })
-      // Slidev serves this HTML without running `transformIndexHtml` hooks.
-      utils.indexHtml = utils.indexHtml.replace(
-        RE_ENTRY_SCRIPT,
-        (_, entry: string) =>
-          `<script>(${loadWithRetry})(...${JSON.stringify([entry, WORKER_URL, LAST_SLIDE_KEY, DROPPED_REQUEST_KEY])})</script>`,
-      )
+    },
+    transformIndexHtml: {
+      // Before Vite adds a script of its own.
+      order: 'pre',
+      handler: html => html.replace(RE_ENTRY_SCRIPT, (_, entry: string) => renderLoader(entry)),
     },
   }
 }

@@ -20,7 +20,6 @@ import { createHoldExportPlugin } from '../hold-export.ts'
 import { createIconLicensePlugin } from '../icon-license-plugin.ts'
 import { createImportComponentsPlugin } from '../import-components.ts'
 import { createInvalidateSlidesPlugin } from '../invalidate-slides.ts'
-import { limitExportOutline } from '../limit-export-outline.ts'
 import { createLinkComponentPlugin } from '../link-component.ts'
 import { createLoadingScreenPlugin } from '../loading-screen-plugin.ts'
 import { createMessageCatalogsPlugin } from '../message-catalogs-plugin.ts'
@@ -70,7 +69,7 @@ async function createPlugins(options: ResolvedSlidevOptions): Promise<PluginOpti
     createFirstSlidePlugins(options),
     createGuardPlugin(options),
     createDownloadsPlugin(options),
-    createReconnectPlugin(options),
+    createReconnectPlugin(),
     createLoadingScreenPlugin(options),
     createDebounceUnocssPlugin(),
     createSkipUnocssPlugin(),
@@ -112,6 +111,5 @@ async function createPlugins(options: ResolvedSlidevOptions): Promise<PluginOpti
 
 export default defineVitePluginsSetup(options => {
   addClientRoot(options)
-  limitExportOutline(options)
   return createPlugins(options)
 })

@@ -1,3 +1,4 @@
+import type { Font } from 'fontkit'
 import { readFileSync } from 'node:fs'
 import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -91,7 +92,7 @@ it.each([
   const style = await readFile(join(folder, 'lib/scene.css'), 'utf8')
   const faces = [...style.matchAll(RE_FONT_FACE)]
     .filter(([, name]) => name === family)
-    .map(([, , file, range]) => ({ font: createFont(readFileSync(join(folder, 'lib', file!))), range: range! }))
+    .map(([, , file, range]) => ({ font: createFont(readFileSync(join(folder, 'lib', file!))) as Font, range: range! }))
 
   const hasGlyph = (codePoint: number) =>
     faces.some(({ font, range }) => isInUnicodeRange(codePoint, range) && font.hasGlyphForCodePoint(codePoint))

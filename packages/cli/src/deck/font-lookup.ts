@@ -8,7 +8,7 @@ import { findFontFamily } from '#compiler/measure'
 import { createSiteResolver } from './resolve-site-generator-paths.ts'
 
 /** Returns undefined if the file isn't a readable font. */
-function tryOpenFont(path: string): ReturnType<typeof Fontkit.create> | undefined {
+function tryOpenFont(path: string): Fontkit.Font | Fontkit.FontCollection | undefined {
   // Loaded on demand, because few articles have a font file.
   const fontkit = createRequire(import.meta.url)('fontkit') as typeof Fontkit
   try {

@@ -2,7 +2,15 @@ import type { Font } from 'fontkit'
 import { hashContent, readCache, writeCache } from '#base/cache'
 
 /** An axis of a variable font, such as `wght`. */
-export type FontAxis = NonNullable<Font['fvar']>['axis'][number]
+export interface FontAxis {
+  axisTag: string
+  minValue: number
+  maxValue: number
+  defaultValue: number
+}
+
+/** fontkit's types omit this table. Its `variationAxes` throws if an axis has no name. */
+type FontWithAxes = Font & { fvar?: { axis: FontAxis[] } }
 
 interface FontDescription {
   axes: FontAxis[]
@@ -16,7 +24,7 @@ export async function describeFont(bytes: Uint8Array): Promise<FontDescription> 
   const key = `fonts/${hash}.json`
   const cached = readCache<FontDescription>(key, hash)
   if (cached) return cached
-  const font = (await import('fontkit')).create(bytes)
+  const font = (await import('fontkit')).create(bytes) as FontWithAxes
   const description = {
     axes: font.fvar?.axis ?? [],
     codePoints: font.characterSet.filter(codePoint => font.hasGlyphForCodePoint(codePoint)),

@@ -26,7 +26,7 @@ const NATIVE_SOURCES = [
 
 /** Node loads them once per worker, and runs them faster than Vitest. Not in watch mode, which would miss their changes. */
 function getExternalizedSources(): RegExp[] {
-  const root = normalizePath(import.meta.dirname).replaceAll(/[^\w/]/g, '\\$&')
+  const root = RegExp.escape(normalizePath(import.meta.dirname))
   return process.argv.includes('run') ? NATIVE_SOURCES.map(({ source }) => new RegExp(`${root}/${source}`)) : []
 }
 
@@ -58,7 +58,6 @@ const browserWorkers = availableParallelism() > 2 ? { maxWorkers: 2, sequence: {
 
 function defineNodeProject(name: string, include: string[], exclude: string[] = []): TestProjectInlineConfiguration {
   return {
-    extends: true,
     test: {
       name,
       include,
@@ -74,7 +73,6 @@ function defineNodeProject(name: string, include: string[], exclude: string[] = 
 /** Defines the project of a folder in tests/. */
 function defineBrowserProject(name: string, testTimeout: number): TestProjectInlineConfiguration {
   return {
-    extends: true,
     test: {
       name,
       include: [`tests/${name}/**/*.test.ts`],
@@ -111,7 +109,6 @@ export default defineConfig({
       ),
       defineNodeProject('integration', [INTEGRATION_FILES, ...slowFiles]),
       {
-        extends: true,
         test: {
           name: 'components',
           include: [DOM_FILES],

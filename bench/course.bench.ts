@@ -4,7 +4,7 @@
  */
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { appendFile, cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { appendFile, cp, mkdtempDisposable, readFile, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
@@ -17,7 +17,8 @@ const MAX_REBUILD_RATIO = 1.4
 /** Garbage is collected at different moments in each run. */
 const MAX_MEMORY_RATIO = 1.15
 
-const folder = await mkdtemp(join(tmpdir(), 'podium-bench-'))
+await using temporary = await mkdtempDisposable(join(tmpdir(), 'podium-bench-'))
+const folder = temporary.path
 const getFileName = (number: number) => `${number}-lesson-${number}.md`
 
 /** Each lesson is the example article with its own text and diagram, and a link to the next lesson. */
@@ -61,26 +62,18 @@ async function measureBuild(source: string, withMemory = false): Promise<{ secon
   return { seconds: (performance.now() - start) / 1000, megabytes }
 }
 
-try {
-  await writeCourse('few', FEW_LESSONS)
-  await writeCourse('lessons', LESSONS)
-  const few = await measureBuild('few', true)
-  const all = await measureBuild('lessons', true)
-  const edited = join('lessons', getFileName(2))
-  await appendFile(join(folder, edited), '\nThis sentence is new.\n')
-  const course = await measureBuild('lessons')
-  const alone = await measureBuild(edited)
-  report(`First build of ${LESSONS} lessons`, { value: all.seconds, unit: ' s' })
-  reportRatio(
-    'Rebuild after an edit, relative to that lesson alone',
-    [course.seconds, alone.seconds],
-    MAX_REBUILD_RATIO,
-  )
-  report(`Peak memory of ${LESSONS} lessons, relative to ${FEW_LESSONS}`, {
-    value: all.megabytes / few.megabytes,
-    limit: MAX_MEMORY_RATIO,
-    detail: `${all.megabytes.toFixed(0)} MB, ${few.megabytes.toFixed(0)} MB`,
-  })
-} finally {
-  await rm(folder, { recursive: true, force: true })
-}
+await writeCourse('few', FEW_LESSONS)
+await writeCourse('lessons', LESSONS)
+const few = await measureBuild('few', true)
+const all = await measureBuild('lessons', true)
+const edited = join('lessons', getFileName(2))
+await appendFile(join(folder, edited), '\nThis sentence is new.\n')
+const course = await measureBuild('lessons')
+const alone = await measureBuild(edited)
+report(`First build of ${LESSONS} lessons`, { value: all.seconds, unit: ' s' })
+reportRatio('Rebuild after an edit, relative to that lesson alone', [course.seconds, alone.seconds], MAX_REBUILD_RATIO)
+report(`Peak memory of ${LESSONS} lessons, relative to ${FEW_LESSONS}`, {
+  value: all.megabytes / few.megabytes,
+  limit: MAX_MEMORY_RATIO,
+  detail: `${all.megabytes.toFixed(0)} MB, ${few.megabytes.toFixed(0)} MB`,
+})

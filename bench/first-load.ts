@@ -33,37 +33,32 @@ async function visit(
   measure: (page: Page) => Promise<number>,
   isCounted = (_url: string) => true,
 ): Promise<Load> {
-  const server = await serveFolder(folder)
-  const browser = await launchChromium()
-  try {
-    const page = await browser.newPage({ viewport: { width: 980, height: 552 }, serviceWorkers: 'block' })
-    const session = await page.context().newCDPSession(page)
-    await session.send('Network.enable')
-    await session.send('Network.emulateNetworkConditions', SLOW_4G)
-    await session.send('Emulation.setCPUThrottlingRate', { rate: CPU_SLOWDOWN })
-    await page.route(
-      ({ href, protocol }) => !href.startsWith(server.url) && protocol.startsWith('http'),
-      route => route.abort(),
-    )
-    const urls = new Map<string, string>()
-    const files: LoadedFile[] = []
-    let start = 0
-    session.on('Network.requestWillBeSent', ({ requestId, request, timestamp }) => {
-      start ||= timestamp
-      urls.set(requestId, request.url)
-    })
-    session.on('Network.loadingFinished', ({ requestId, encodedDataLength, timestamp }) => {
-      files.push({ url: urls.get(requestId) ?? '', bytes: encodedDataLength, time: (timestamp - start) * 1000 })
-    })
-    await page.goto(server.url + path, { waitUntil: 'commit' })
-    const end = await measure(page)
-    const loaded = files.filter(({ url, time }) => time <= end && url.startsWith(server.url) && isCounted(url))
-    const bytes = loaded.reduce((sum, file) => sum + file.bytes, 0)
-    return { seconds: end / 1000, kilobytes: bytes / 1000, requests: loaded.length }
-  } finally {
-    await browser.close()
-    await server.close()
-  }
+  await using server = await serveFolder(folder)
+  await using browser = await launchChromium()
+  const page = await browser.newPage({ viewport: { width: 980, height: 552 }, serviceWorkers: 'block' })
+  const session = await page.context().newCDPSession(page)
+  await session.send('Network.enable')
+  await session.send('Network.emulateNetworkConditions', SLOW_4G)
+  await session.send('Emulation.setCPUThrottlingRate', { rate: CPU_SLOWDOWN })
+  await page.route(
+    ({ href, protocol }) => !href.startsWith(server.url) && protocol.startsWith('http'),
+    route => route.abort(),
+  )
+  const urls = new Map<string, string>()
+  const files: LoadedFile[] = []
+  let start = 0
+  session.on('Network.requestWillBeSent', ({ requestId, request, timestamp }) => {
+    start ||= timestamp
+    urls.set(requestId, request.url)
+  })
+  session.on('Network.loadingFinished', ({ requestId, encodedDataLength, timestamp }) => {
+    files.push({ url: urls.get(requestId) ?? '', bytes: encodedDataLength, time: (timestamp - start) * 1000 })
+  })
+  await page.goto(server.url + path, { waitUntil: 'commit' })
+  const end = await measure(page)
+  const loaded = files.filter(({ url, time }) => time <= end && url.startsWith(server.url) && isCounted(url))
+  const bytes = loaded.reduce((sum, file) => sum + file.bytes, 0)
+  return { seconds: end / 1000, kilobytes: bytes / 1000, requests: loaded.length }
 }
 
 const getFirstPaintTime = () => performance.getEntriesByName('first-contentful-paint').length > 0 && performance.now()

@@ -33,17 +33,12 @@ async function measureStart(page: Page, url: string): Promise<{ load: number; st
   return { load, start: (await readTaskTime()) - before }
 }
 
-const server = await serveFolder(await getSceneSite())
-const browser = await launchChromium()
-try {
-  const times = await measureMedianPair(RUNS, async () => {
-    const page = await browser.newPage({ serviceWorkers: 'block' })
-    const { start, load } = await measureStart(page, server.url)
-    await page.close()
-    return [start, load]
-  })
-  reportRatio('From pressing t to a ready cluster, relative to loading the slide', times, MAX_RATIO)
-} finally {
-  await browser.close()
-  await server.close()
-}
+await using server = await serveFolder(await getSceneSite())
+await using browser = await launchChromium()
+const times = await measureMedianPair(RUNS, async () => {
+  const page = await browser.newPage({ serviceWorkers: 'block' })
+  const { start, load } = await measureStart(page, server.url)
+  await page.close()
+  return [start, load]
+})
+reportRatio('From pressing t to a ready cluster, relative to loading the slide', times, MAX_RATIO)

@@ -1,5 +1,5 @@
 /** Compares checking an outline with checking its article, at a usual size and at ten times that. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createStarterOutline, readCitedArticle } from '#compiler/outline'
@@ -36,21 +36,18 @@ function measureSeconds(path: string): Promise<number> {
   return measureCpuTime(() => compileArticle(path, { outDir: join(tmpdir(), 'podium-check'), check: true }))
 }
 
-const folder = mkdtempSync(join(tmpdir(), 'podium-bench-'))
-try {
-  for (const scale of [1, 10]) {
-    const article = createArticle(USUAL_WORDS * scale)
-    const options = { file: 'post.md', minutes: USUAL_MINUTES * scale }
-    const outline = createStarterOutline(article, readCitedArticle(article, options), 'post.md', options)
-    writeFileSync(join(folder, 'post.md'), article)
-    writeFileSync(join(folder, 'post.outline.md'), outline)
-    const times = await measureMedianPair(ROUNDS, async () => [
-      await measureSeconds(join(folder, 'post.outline.md')),
-      await measureSeconds(join(folder, 'post.md')),
-    ])
-    const name = `Checking an outline, relative to its article of ${USUAL_WORDS * scale} words`
-    reportRatio(name, times, MAX_RATIO)
-  }
-} finally {
-  rmSync(folder, { recursive: true, force: true })
+using temporary = mkdtempDisposableSync(join(tmpdir(), 'podium-bench-'))
+const folder = temporary.path
+for (const scale of [1, 10]) {
+  const article = createArticle(USUAL_WORDS * scale)
+  const options = { file: 'post.md', minutes: USUAL_MINUTES * scale }
+  const outline = createStarterOutline(article, readCitedArticle(article, options), 'post.md', options)
+  writeFileSync(join(folder, 'post.md'), article)
+  writeFileSync(join(folder, 'post.outline.md'), outline)
+  const times = await measureMedianPair(ROUNDS, async () => [
+    await measureSeconds(join(folder, 'post.outline.md')),
+    await measureSeconds(join(folder, 'post.md')),
+  ])
+  const name = `Checking an outline, relative to its article of ${USUAL_WORDS * scale} words`
+  reportRatio(name, times, MAX_RATIO)
 }

@@ -1,4 +1,4 @@
-import { copyFile, mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { copyFile, mkdtempDisposable, writeFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
 import { projectRoot } from '#base/paths'
@@ -34,36 +34,32 @@ async function measureLoads(site: string, starter: string) {
   }
 }
 
-const folder = await mkdtemp(join(projectRoot, 'node_modules', '.bench-'))
-try {
-  const site = await getBuiltSite()
-  const starter = await buildStarter(folder)
-  const runs: Awaited<ReturnType<typeof measureLoads>>[] = []
-  while (runs.length < RUNS) runs.push(await measureLoads(site, starter))
-  type Visit = keyof (typeof runs)[number]
-  const getFigure = (visit: Visit, name: 'seconds' | 'kilobytes' | 'requests') =>
-    getMedian(runs.map(run => run[visit][name]))
-  const compare = (name: string, visit: Visit, baseline: Visit, limit: number) =>
-    reportRatio(name, [getFigure(visit, 'seconds'), getFigure(baseline, 'seconds')], limit)
+await using folder = await mkdtempDisposable(join(projectRoot, 'node_modules', '.bench-'))
+const site = await getBuiltSite()
+const starter = await buildStarter(folder.path)
+const runs: Awaited<ReturnType<typeof measureLoads>>[] = []
+while (runs.length < RUNS) runs.push(await measureLoads(site, starter))
+type Visit = keyof (typeof runs)[number]
+const getFigure = (visit: Visit, name: 'seconds' | 'kilobytes' | 'requests') =>
+  getMedian(runs.map(run => run[visit][name]))
+const compare = (name: string, visit: Visit, baseline: Visit, limit: number) =>
+  reportRatio(name, [getFigure(visit, 'seconds'), getFigure(baseline, 'seconds')], limit)
 
-  compare("First slide, relative to the starter's", 'first', 'starterFirst', LIMITS.first)
-  compare("Reading view, relative to the starter's first slide", 'read', 'starterFirst', LIMITS.read)
-  compare("Second slide, relative to the starter's", 'second', 'starterSecond', LIMITS.second)
-  report('Loaded for the second slide', {
-    value: getFigure('second', 'kilobytes'),
-    unit: ' kB',
-    limit: BUDGETS.secondSlide,
-  })
-  report('Requests for the second slide', {
-    value: getFigure('second', 'requests'),
-    unit: '',
-    limit: BUDGETS.secondSlideRequests,
-  })
-  report('Loaded for the reading view, without fonts and site.js', {
-    value: getFigure('read', 'kilobytes'),
-    unit: ' kB',
-    limit: BUDGETS.readingViewWithoutFonts,
-  })
-} finally {
-  await rm(folder, { recursive: true, force: true })
-}
+compare("First slide, relative to the starter's", 'first', 'starterFirst', LIMITS.first)
+compare("Reading view, relative to the starter's first slide", 'read', 'starterFirst', LIMITS.read)
+compare("Second slide, relative to the starter's", 'second', 'starterSecond', LIMITS.second)
+report('Loaded for the second slide', {
+  value: getFigure('second', 'kilobytes'),
+  unit: ' kB',
+  limit: BUDGETS.secondSlide,
+})
+report('Requests for the second slide', {
+  value: getFigure('second', 'requests'),
+  unit: '',
+  limit: BUDGETS.secondSlideRequests,
+})
+report('Loaded for the reading view, without fonts and site.js', {
+  value: getFigure('read', 'kilobytes'),
+  unit: ' kB',
+  limit: BUDGETS.readingViewWithoutFonts,
+})

@@ -155,12 +155,8 @@ await runAndReport(async () => {
   const { positionals } = parseCommandLine(usage, {})
   const unknown = positionals.find(name => !GROUPS.has(name))
   if (unknown) throw new UserError(`unknown group "${unknown}". Valid groups: ${[...GROUPS.keys()].join(', ')}`)
-  const browser = await launchChromium()
-  try {
-    for (const [name, capture] of GROUPS) {
-      if (positionals.length === 0 || positionals.includes(name)) await capture(browser)
-    }
-  } finally {
-    await browser.close()
+  await using browser = await launchChromium()
+  for (const [name, capture] of GROUPS) {
+    if (positionals.length === 0 || positionals.includes(name)) await capture(browser)
   }
 })

@@ -2,7 +2,7 @@
 import type { Buffer } from 'node:buffer'
 import type { Browser, Page } from 'playwright-core'
 import { execFile } from 'node:child_process'
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { mkdtempDisposable, readFile, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
@@ -80,7 +80,8 @@ async function recordFrames(browser: Browser, url: string, clicks: number): Prom
 }
 
 async function encodeGif(frames: Frame[]): Promise<Buffer> {
-  const folder = await mkdtemp(join(tmpdir(), 'podium-frames-'))
+  await using temporary = await mkdtempDisposable(join(tmpdir(), 'podium-frames-'))
+  const folder = temporary.path
   try {
     for (const [index, { image }] of frames.entries()) await writeFile(join(folder, `${index}.png`), image)
     const list = frames.map(
@@ -94,8 +95,6 @@ async function encodeGif(frames: Frame[]): Promise<Buffer> {
     return await readFile(join(folder, 'out.gif'))
   } catch (error) {
     throw (error as NodeJS.ErrnoException).code === 'ENOENT' ? new UserError('ffmpeg not found. Install it') : error
-  } finally {
-    await rm(folder, { recursive: true })
   }
 }
 

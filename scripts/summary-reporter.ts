@@ -24,10 +24,8 @@ function printSkippedTests(modules: readonly TestModule[]): void {
   const byReason = new Map<string, string[]>()
   for (const module of modules) {
     for (const test of module.children.allTests('skipped')) {
-      const reason = getSkipReason(test)
-      const names = byReason.get(reason) ?? []
+      const names = byReason.getOrInsert(getSkipReason(test), [])
       names.push(`  ${module.relativeModuleId} > ${test.fullName.replace(RE_REASON, '')}`)
-      byReason.set(reason, names)
     }
   }
 

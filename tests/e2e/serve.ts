@@ -1,9 +1,9 @@
-import type { AddressInfo } from 'node:net'
 import type { LocalServer as FileServer } from '../../packages/cli/src/server/local-server.ts'
 import { readFileSync, statSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { join } from 'node:path'
 import { startLocalServer } from '../../packages/cli/src/server/local-server.ts'
+import { toRequestListener } from '../../packages/cli/src/server/request-listener.ts'
 import { serveFolder } from '../../packages/cli/src/site/serve-folder.ts'
 import { getMimeType } from '../../packages/formats/src/mime-types.ts'
 
@@ -13,7 +13,7 @@ export { serveFolder }
 /** Serves a folder like hosts with clean URLs (`npx serve`, Cloudflare Pages, Vercel): `en.html` redirects to `en`. */
 export async function serveWithCleanUrls(folder: string, base = '/'): Promise<FileServer> {
   const plain = await serveFolder(folder, base)
-  const server = createServer(async ({ url = '/' }, response) => {
+  const respond = toRequestListener(async ({ url = '/' }, response) => {
     if (url.endsWith('.html')) {
       response.writeHead(308, { location: url.replace(/(?:index)?\.html$/, '') }).end()
       return
@@ -23,15 +23,8 @@ export async function serveWithCleanUrls(folder: string, base = '/'): Promise<Fi
       .writeHead(upstream.status, { 'content-type': upstream.headers.get('content-type')! })
       .end(new Uint8Array(await upstream.arrayBuffer()))
   })
-  await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve))
-  const { port } = server.address() as AddressInfo
-  return {
-    url: `http://127.0.0.1:${port}${base}`,
-    async close() {
-      server.closeAllConnections()
-      await Promise.all([plain.close(), new Promise(resolve => server.close(resolve))])
-    },
-  }
+  const server = createServer(respond).once('close', () => void plain.close())
+  return startLocalServer(server, { base })
 }
 
 /**

@@ -116,8 +116,7 @@ export function assignFolders(files: CourseFile[], context: NamingContext): Less
   for (const [i, lesson] of lessons.entries()) {
     const names = [...new Set([...lesson.aliases, ...withUnpublished[i]!.aliases])]
     const usable = names.filter(name => name !== lesson.name && !isReserved(name, files[i]!))
-    for (const name of usable) if (!owners.has(name)) owners.set(name, lesson.name)
-    lesson.aliases = usable.filter(name => owners.get(name) === lesson.name)
+    lesson.aliases = usable.filter(name => owners.getOrInsert(name, lesson.name) === lesson.name)
   }
 
   // A translation follows its lesson, however the two file names sort.

@@ -142,8 +142,7 @@ export async function createDownloadLookup(
     if (!file) return undefined
     if (!isPublic) return {}
 
-    if (!results.has(file)) results.set(file, publish(file))
-    const link = results.get(file)
+    const link = results.getOrInsertComputed(file, publish)
     if (link) published.set(url, link)
     return { link }
   }

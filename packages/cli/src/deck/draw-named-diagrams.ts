@@ -86,26 +86,22 @@ export async function drawNamedDiagrams(
 ): Promise<DiagramMessages> {
   const problems = new Map<string, string>()
   const notices: string[] = []
-  const browser = await launchChromium()
-  try {
-    const page = await browser.newPage()
-    await preparePage(page)
-    for (const source of sources) {
-      const file = relative(projectRoot, join(source.drawing, `../../${source.name.replace('.upright', '')}.mmd`))
-      try {
-        const { svg, minFontSize, notice } = await renderSource(page, source)
-        await writeAtomically(source.drawing, draft => writeFile(draft, svg))
-        if (notice) notices.push(`${file}:${notice.line + 1}: ${notice.message}`)
-        onDrawn?.(source.drawing, minFontSize)
-      } catch (error) {
-        const { message } = error as Error
-        const { problem, line } = describeMermaidError(message, source.text)
-        if (!problems.has(file))
-          problems.set(file, error instanceof UserError ? `${file}: ${message}` : `${file}:${line + 1}: ${problem}`)
-      }
+  await using browser = await launchChromium()
+  const page = await browser.newPage()
+  await preparePage(page)
+  for (const source of sources) {
+    const file = relative(projectRoot, join(source.drawing, `../../${source.name.replace('.upright', '')}.mmd`))
+    try {
+      const { svg, minFontSize, notice } = await renderSource(page, source)
+      await writeAtomically(source.drawing, draft => writeFile(draft, svg))
+      if (notice) notices.push(`${file}:${notice.line + 1}: ${notice.message}`)
+      onDrawn?.(source.drawing, minFontSize)
+    } catch (error) {
+      const { message } = error as Error
+      const { problem, line } = describeMermaidError(message, source.text)
+      if (!problems.has(file))
+        problems.set(file, error instanceof UserError ? `${file}: ${message}` : `${file}:${line + 1}: ${problem}`)
     }
-  } finally {
-    await browser.close()
   }
   return { problems: [...problems.values()], notices }
 }

@@ -94,8 +94,7 @@ export function createImageLookup(
     const hash = createHash('sha256').update(bytes).digest('hex').slice(0, 8)
     const file = `${name}-${hash}${wrapped ? '.svg' : getPublishedExtension(extension)}`
     files.set(join(dirname(output), 'images', file), wrapped ?? bytes)
-    if (!lightInkByFile.has(file)) lightInkByFile.set(file, hasLightInk(bytes))
-    const ink = lightInkByFile.get(file) ? { hasLightInk: true } : {}
+    const ink = lightInkByFile.getOrInsertComputed(file, () => hasLightInk(bytes)) ? { hasLightInk: true } : {}
     return { url: `./images/${file}`, ...size, ...ink }
   }
   const addDrawing = (source: string, file: string, findPhoto?: PhotoLookup): FoundImage | undefined => {
@@ -227,9 +226,8 @@ export function createImageLookup(
     requestedPaths: site.requestedPaths,
     find: (url, source, findPhoto) => {
       if (source !== undefined) return addDrawing(source, url, findPhoto) ?? addInlineSvg(source)
-      if (!results.has(url)) results.set(url, lookupRegion(url))
 
-      const found = results.get(url)!
+      const found = results.getOrInsertComputed(url, lookupRegion)
       if (!findPhoto || 'problem' in found || !found.drawing?.photoUrls) return found
 
       const { file } = found.drawing

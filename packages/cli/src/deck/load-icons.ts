@@ -30,9 +30,9 @@ function readPack(manifest: string, name: string): { version: string; icon?: Pac
   try {
     const { version } = readJson<{ version: string }>(manifest)
     const key = `${manifest} ${version}`
-    if (!iconSets.has(key)) iconSets.set(key, readJson(join(dirname(manifest), 'icons.json')))
+    const iconSet = iconSets.getOrInsertComputed(key, () => readJson(join(dirname(manifest), 'icons.json')))
 
-    const data = getIconData(iconSets.get(key)!, name.split(':')[1]!)
+    const data = getIconData(iconSet, name.split(':')[1]!)
     const svg = data && iconToSVG(data)
     return { version, icon: svg ? { viewBox: svg.attributes.viewBox, body: svg.body } : undefined }
   } catch {

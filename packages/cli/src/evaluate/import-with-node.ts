@@ -14,8 +14,8 @@ const firstChangeTimes = new Map<string, number>()
 function isUnchanged(file: string): boolean {
   const time = getChangeTime(file)
   // A file server's clock may lag, so the start time alone isn't enough.
-  if (!firstChangeTimes.has(file)) firstChangeTimes.set(file, time)
-  return time < performance.timeOrigin && time === firstChangeTimes.get(file)
+  const firstTime = firstChangeTimes.getOrInsert(file, time)
+  return time < performance.timeOrigin && time === firstTime
 }
 
 /** Returns undefined unless Node would run the current version of Podium's own code. */

@@ -57,8 +57,7 @@ export function listTransitiveImports(
   const files = new Set(entries.map(entry => resolve(entry)))
   // Iterating over a Set also visits the items that are added meanwhile.
   for (const file of files) {
-    if (!cache.has(file)) cache.set(file, listImports(file, skipDynamic))
-    for (const imported of cache.get(file)!) files.add(imported)
+    for (const imported of cache.getOrInsertComputed(file, () => listImports(file, skipDynamic))) files.add(imported)
   }
   return [...files]
 }

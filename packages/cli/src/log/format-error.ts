@@ -33,6 +33,8 @@ function getUserMessage(error: unknown): string | undefined {
 }
 
 export function serializeError(error: unknown, depth = 0): SerializedError {
+  // The work failed, and then so did closing a `using` resource. The first error is the cause.
+  if (error instanceof SuppressedError) return serializeError(error.suppressed, depth)
   if (!(error instanceof Error))
     return { isUserError: false, name: 'Error', message: typeof error === 'string' ? error : inspect(error) }
   const userMessage = getUserMessage(error)

@@ -108,7 +108,7 @@ function createLinker(terms: readonly Term[]): (html: string, linked: Set<string
   const forms = [...ids.keys()]
     .filter(form => form.length > 1)
     .sort((a, b) => b.length - a.length)
-    .map(form => form.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replaceAll(' ', '\\s+'))
+    .map(form => form.split(' ').map(RegExp.escape).join('\\s+'))
   if (forms.length === 0) return html => html
   const pattern = new RegExp(`(?<!${WORD_CHARACTER}|[/#.])(${forms.join('|')})s?(?!${WORD_CHARACTER})`, 'gu')
   return (html, linked) =>

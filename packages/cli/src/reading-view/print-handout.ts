@@ -114,7 +114,7 @@ export async function printHandout(prepared: DeckReading, outputs: Partial<Recor
   const sizes = Object.keys(outputs) as PaperSize[]
   await withTemporaryFolder(tmpdir(), async folder => {
     await writeHandoutPages(prepared, sizes, folder)
-    const server = await serveFolder(folder)
+    await using server = await serveFolder(folder)
     await withPage({ reducedMotion: 'reduce' }, async page => {
       // `withIdleTimeout` catches hangs. Playwright's 30 seconds are too few on a busy machine.
       page.setDefaultTimeout(0)
@@ -129,6 +129,6 @@ export async function printHandout(prepared: DeckReading, outputs: Partial<Recor
         const pdf = await setPdfCreator(await printPage(page))
         await writeAtomically(resolve(outputs[paper]!), draft => writeFile(draft, pdf))
       }
-    }).finally(server.close)
+    })
   })
 }

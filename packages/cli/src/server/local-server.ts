@@ -2,7 +2,7 @@ import type { Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { once } from 'node:events'
 
-export interface LocalServer {
+export interface LocalServer extends AsyncDisposable {
   /** Ends with a slash. */
   url: string
   /** Also ends open connections. */
@@ -22,12 +22,12 @@ interface ListenOptions {
  */
 export async function startLocalServer(server: Server, { port = 0, base = '/' }: ListenOptions): Promise<LocalServer> {
   await once(server.listen(port, '127.0.0.1'), 'listening')
-  return {
-    url: `http://127.0.0.1:${(server.address() as AddressInfo).port}${base}`,
-    close: () =>
-      new Promise(resolve => {
-        server.close(() => resolve())
-        server.closeAllConnections()
-      }),
-  }
+
+  const close = () =>
+    new Promise<void>(resolve => {
+      server.close(() => resolve())
+      server.closeAllConnections()
+    })
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}${base}`
+  return { url, close, [Symbol.asyncDispose]: close }
 }

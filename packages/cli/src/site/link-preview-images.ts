@@ -19,7 +19,7 @@ export async function writePreviewImage(
   folder: string,
   { path, image, language, readySelector }: PreviewImageOptions,
 ): Promise<void> {
-  const server = await serveFolder(folder)
+  await using server = await serveFolder(folder)
   await withPage(
     {
       viewport: { width: 1225, height: 690 },
@@ -38,5 +38,5 @@ export async function writePreviewImage(
       await replaceImagesWithStills(page)
       await page.screenshot({ path: join(folder, image) })
     },
-  ).finally(server.close)
+  )
 }

@@ -100,8 +100,8 @@ async function listFirstSlideResources(page: Page): Promise<string[]> {
  * @param below HTML to put below the slide
  */
 export async function prerender(folder: string, below: string): Promise<PrerenderedSlide> {
-  const server = await serveFolder(folder)
-  return withPage(PHONE, async page => {
+  await using server = await serveFolder(folder)
+  return await withPage(PHONE, async page => {
     await proxyPageRequests(page)
     // Allows for a busy machine.
     page.setDefaultTimeout(120_000)
@@ -123,5 +123,5 @@ export async function prerender(folder: string, below: string): Promise<Prerende
       `<div class="prerendered-canvas">${slide}</div></div>${bar}${below}</div>`
     await page.evaluate(html => document.body.insertAdjacentHTML('afterbegin', html), element)
     return { element, style: await extractCriticalCss(page, folder, texts), files, screenshot }
-  }).finally(server.close)
+  })
 }

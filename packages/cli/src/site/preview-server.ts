@@ -45,5 +45,7 @@ export async function servePreview(folder: string, port: number): Promise<LocalS
     if (!error.message.includes('already in use')) throw error
     throw new UserError(`port ${port} is already in use. Choose another one with --port`, { cause: error })
   })
-  return { url: `http://127.0.0.1:${(server.httpServer.address() as AddressInfo).port}/`, close: server.close }
+
+  const url = `http://127.0.0.1:${(server.httpServer.address() as AddressInfo).port}/`
+  return { url, close: server.close, [Symbol.asyncDispose]: server.close }
 }

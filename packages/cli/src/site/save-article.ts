@@ -1,7 +1,7 @@
 /** Saves an article atomically, so that a power cut leaves either the old or the new version. */
 import type { Buffer } from 'node:buffer'
 import type { SaveFailure } from '#editor'
-import { access, chmod, chown, constants, open, realpath, stat } from 'node:fs/promises'
+import { access, chmod, chown, constants, realpath, stat, writeFile } from 'node:fs/promises'
 import { rethrowUnlessSystemError, UserError } from '#base/errors'
 import { writeAtomically } from '../safe-write/atomic-write.ts'
 
@@ -32,14 +32,8 @@ export async function saveArticle(path: string, text: Buffer): Promise<SaveFailu
   const { mode, uid, gid } = await stat(target)
   try {
     await writeAtomically(target, async draft => {
-      const file = await open(draft, 'wx', mode)
-      try {
-        await file.writeFile(text)
-        // The content must reach the disk before the rename does.
-        await file.sync()
-      } finally {
-        await file.close()
-      }
+      // The content must reach the disk before the rename does.
+      await writeFile(draft, text, { flag: 'wx', mode, flush: true })
       // This matters only for root, who can write other users' files. For anyone else it may fail.
       await chown(draft, uid, gid).catch(rethrowUnlessSystemError)
       await chmod(draft, mode)

@@ -1,3 +1,5 @@
+import { stripVTControlCharacters } from 'node:util'
+
 /**
  * Formats a one-line error about slides that failed to render, with the source line of the first.
  * @param numbers the failed slides, 1-based
@@ -24,8 +26,7 @@ export function findSlideNumbers(output: string): number[] {
 /** Returns the first informative line, without ANSI colours or tool prefixes. */
 function findReason(errors: string[]): string | undefined {
   const lines = errors
-    // eslint-disable-next-line no-control-regex
-    .map(error => error.replace(/\u001B\[[\d;]*m/g, ''))
+    .map(stripVTControlCharacters)
     // A build prints Slidev's banner first, then Rolldown's heading and a line with only the plugin and the file.
     .map(error => error.replace(/^[\s\S]*Build failed with \d+ errors?:\s*(?:\[plugin [^\]]*\] .*:\d+:\d+\n)?/, ''))
     .flatMap(error => error.split('\n'))

@@ -33,6 +33,15 @@ it.each([
   expect(formatError(error, false)).toBe(expected)
 })
 
+it('prints the error of the work, if closing a resource fails too', async () => {
+  const error = await captureError(() => {
+    using stack = new DisposableStack()
+    stack.defer(() => expect.unreachable('already closed'))
+    throw new UserError('the browser crashed')
+  })
+  expect(formatError(error, false)).toBe('error: the browser crashed')
+})
+
 it('prints one sentence for an unknown option', async () => {
   const error = await captureError(() => parseArgs({ args: ['--langue', 'fr'], options: {} }))
   expect(formatError(error, false)).toBe("error: Unknown option '--langue'")

@@ -33,7 +33,7 @@ function collectGlyphTexts(pdf: PdfFile, owner: string, textsByFont: Map<PdfDict
       !RE_NOTDEF.test(code) &&
       RE_CJK_CHARACTER.test(decodeUtf16Hex(spanText))
     )
-      textsByFont.set(font, (textsByFont.get(font) ?? new Map<string, string>()).set(code, spanText))
+      textsByFont.getOrInsert(font, new Map()).set(code, spanText)
     spanText = actualText
   }
 }

@@ -83,8 +83,7 @@ export function openChromiumPdf(bytes: Uint8Array): PdfFile {
 
   function resolve(value: PdfValue | undefined): PdfValue | undefined {
     if (typeof value !== 'string' || !RE_REFERENCE.test(value)) return value
-    if (!values.has(value)) values.set(value, parseValue(sources.get(value) ?? '').value)
-    return values.get(value)
+    return values.getOrInsertComputed(value, () => parseValue(sources.get(value) ?? '').value)
   }
 
   function hasKey(ref: string, key: string): boolean {

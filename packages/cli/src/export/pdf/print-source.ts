@@ -22,7 +22,7 @@ import { hashPrintPage, servePrintPage } from './prebuilt/serve-print-page.ts'
 import { waitForSlides } from './prepare-for-print.ts'
 
 /** A served print view, from the prebuilt renderer or from Slidev. */
-export interface PrintSource extends PrintServer {
+export interface PrintSource extends Omit<PrintServer, 'close'>, AsyncDisposable {
   renderer: 'prebuilt' | 'slidev'
   /** Has no timeout of its own, so wrap it in `withIdleTimeout`. */
   waitUntilRendered: (page: Page) => Promise<unknown>
@@ -71,7 +71,7 @@ async function startPrebuiltSource(entry: string): Promise<PrintSource | undefin
     readersUrl: url + READERS_FILE,
     hashInputs: () => hashPrintPage(content),
     prebuilt: { folder, content },
-    close,
+    [Symbol.asyncDispose]: close,
   }
 }
 
@@ -88,6 +88,7 @@ async function startSlidevSource(entry: string, site?: string): Promise<PrintSou
   return {
     ...server,
     renderer: 'slidev',
+    [Symbol.asyncDispose]: server.close,
     waitUntilRendered: page => waitForSlides(page, server.slides),
     readersUrl: toViteFsUrl(resolveProjectPath('packages/client/src/renderer/print/readers.ts')),
   }
@@ -95,14 +96,6 @@ async function startSlidevSource(entry: string, site?: string): Promise<PrintSou
 
 /** The translations in one folder share Vite's cache, which two dev servers would overwrite. */
 const runAlone = pLimit(1)
-
-async function useSource<T>(source: PrintSource, work: (source: PrintSource) => Promise<T>): Promise<T> {
-  try {
-    return await work(source)
-  } finally {
-    await source.close()
-  }
-}
 
 /**
  * Serves a deck's print view for the duration of `work`. It uses the prebuilt renderer if it can, because Slidev
@@ -113,9 +106,12 @@ export async function withPrintSource<T>(
   work: (source: PrintSource) => Promise<T>,
 ): Promise<T> {
   const path = resolve(entry)
-  const prebuilt = forceSlidev ? undefined : await startPrebuiltSource(path)
-  if (prebuilt) return useSource(prebuilt, work)
+  await using prebuilt = forceSlidev ? undefined : await startPrebuiltSource(path)
+  if (prebuilt) return await work(prebuilt)
 
-  const useSlidev = async () => useSource(await startSlidevSource(path, await site), work)
+  const useSlidev = async () => {
+    await using source = await startSlidevSource(path, await site)
+    return await work(source)
+  }
   return site === undefined ? runAlone(AsyncResource.bind(useSlidev)) : useSlidev()
 }

@@ -27,8 +27,7 @@ export function wrapPdfDocument(document: PDFDocument, objectsPerTick: number): 
   function resolve(value: PdfValue | undefined): PdfValue | undefined {
     const ref = typeof value === 'string' && refs.get(value)
     if (!ref) return value
-    if (!values.has(ref)) values.set(ref, toValue(context.lookup(ref)))
-    return values.get(ref)
+    return values.getOrInsertComputed(ref, () => toValue(context.lookup(ref)))
   }
 
   function hasKey(object: PDFObject, key: string): boolean {

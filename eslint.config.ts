@@ -46,6 +46,22 @@ const NONDETERMINISTIC_GLOBALS = [
   'window',
 ]
 
+/** Sources that no page loads. */
+const NODE_ONLY_FILES = [
+  'packages/cli/**',
+  'packages/kubernetes/src/{commands,deck,site,vite}/**',
+  'packages/*/test/**',
+]
+
+/** The types declare these for Node, but some supported browsers lack them. */
+const NODE_ONLY_SYNTAX = [
+  'VariableDeclaration[kind=/using$/]',
+  'MemberExpression[object.name="Symbol"][property.name=/^(asyncD|d)ispose$/]',
+  'NewExpression[callee.name=/DisposableStack$/]',
+  'MemberExpression[object.name="RegExp"][property.name="escape"]',
+  'MemberExpression[property.name=/^getOrInsert/]',
+].map(selector => ({ selector, message: 'Pages may load this file, and some browsers lack this feature.' }))
+
 function forbidImports(names: string[]): ['error', object] {
   const regex = `(^|/)(${names.join('|')})(/|\\.ts$|$)`
   return [
@@ -106,12 +122,17 @@ export default antfu(
     rules: { 'antfu/no-top-level-await': 'off' },
   },
   {
-    files: ['{components,packages,scripts,setup,talk}/**/*.{ts,vue}'],
-    ignores: ['packages/*/test/**'],
+    // In tests too: a fast-check property that isn't awaited checks nothing.
+    files: ['{bench,components,packages,scripts,setup,talk,tests}/**/*.{ts,vue}'],
     languageOptions: {
       parserOptions: { projectService: true, extraFileExtensions: ['.vue'], tsconfigRootDir: import.meta.dirname },
     },
     rules: { 'ts/no-floating-promises': 'error', 'ts/no-misused-promises': 'error' },
+  },
+  {
+    files: ['{components,packages,talk}/**/*.{js,ts,vue}', 'setup/{main,root}.ts'],
+    ignores: NODE_ONLY_FILES,
+    rules: { 'no-restricted-syntax': ['error', ...NODE_ONLY_SYNTAX] },
   },
   {
     // French puts no-break spaces before some punctuation.

@@ -43,7 +43,7 @@ it.each(INLINES)('the renderer and Slidev agree on the compiled text %s', async 
 })
 
 it('the renderer and Slidev agree on any compiled text', async () => {
-  await fc.assert(fc.asyncProperty(anyBlock, checkBlock), { numRuns: scaleRuns(100) })
+  await fc.assert(fc.property(anyBlock, checkBlock), { numRuns: scaleRuns(100) })
 })
 
 it.each(['See example.org or www.example.org/a.', 'See https://ada:pw@example.org/a.', 'Ask ada@example.org.'])(

@@ -1,5 +1,5 @@
 /** The service worker on an unreliable network. The site has one hand-written lesson, so it needs no build. */
-import type { ServerResponse } from 'node:http'
+import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import type { Browser, Page } from 'playwright-chromium'
 import { appendFile, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
@@ -31,7 +31,7 @@ let home: Page
 let requests: string[]
 let getFault: (path: string) => Fault | undefined
 
-const server = createServer(async (request, response) => {
+async function respond(request: IncomingMessage, response: ServerResponse) {
   const path = request.url!
   requests.push(path)
   const fault = getFault(path)
@@ -41,7 +41,9 @@ const server = createServer(async (request, response) => {
   if (!body) return void sendNotFound(response)
   const type = path.endsWith('.js') ? 'text/javascript' : 'text/html'
   response.writeHead(200, { 'content-type': type, 'cache-control': 'no-store' }).end(body)
-})
+}
+
+const server = createServer((request, response) => void respond(request, response))
 
 /** Applies a fault to the paths that contain a text, by default to all. */
 function breakServer(fault: Fault, text = ''): void {

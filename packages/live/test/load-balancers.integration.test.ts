@@ -1,5 +1,6 @@
 import type { AddressInfo } from 'node:net'
 import { createServer, request } from 'node:http'
+import { text as readText } from 'node:stream/consumers'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { startCluster } from '#cluster/simulation'
 import { findFreePort } from '../../cli/test/free-port.ts'
@@ -44,10 +45,8 @@ async function expose(name: string, port: number): Promise<void> {
 /** Returns the status and body, or undefined if the connection fails. */
 function fetchLocal(port: number, headers: Record<string, string> = {}) {
   return new Promise<string | undefined>(resolve => {
-    request({ host: '127.0.0.1', port, headers }, async response => {
-      let text = ''
-      for await (const chunk of response) text += chunk
-      resolve(`${response.statusCode} ${text}`)
+    request({ host: '127.0.0.1', port, headers }, response => {
+      resolve(readText(response).then(text => `${response.statusCode} ${text}`))
     })
       .on('error', () => resolve(undefined))
       .end()

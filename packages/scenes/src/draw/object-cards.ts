@@ -199,7 +199,7 @@ function drawTag({ field, also: tag, by }: Localized<Card>, { box, isFlat, isTag
   return [...shapes, createText(left + width / 2, baseline, tag.text, { anchor: 'middle', ...textStyle })]
 }
 
-/** Our fonts have no ≠ glyph. */
+/** A path, because some outputs embed only the fonts' Latin subset, which has no ≠. */
 function drawNotEqualSign(right: number, baseline: number): Shape {
   return createPath(`M${right - 15} ${baseline - 9}h13m0 6h-13m3 6l7 -18`, { stroke: ink, width: 2.5 })
 }

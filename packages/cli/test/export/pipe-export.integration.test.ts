@@ -38,7 +38,7 @@ function startExport({ guard = '', body = '', env = {} } = {}) {
   )
   chmodSync(browser, 0o755)
 
-  const child = spawn(process.execPath, ['--require', './report.cjs', PODIUM_CLI, 'export', 'talk.md'], {
+  const child = spawn(process.execPath, ['--require', join(folder, 'report.cjs'), PODIUM_CLI, 'export', 'talk.md'], {
     cwd: folder,
     env: { ...process.env, ...env, TMPDIR: tmp, PODIUM_CHROMIUM: browser },
   })

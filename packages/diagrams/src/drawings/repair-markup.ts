@@ -1,5 +1,6 @@
 /** A comment or CDATA section, or a tag. Each matches without its end too, so that the search stays linear. */
-const RE_MARKUP = /<!--.*?(?:-->|$)|<!\[CDATA\[.*?(?:\]\]>|$)|<(\/?)([\w:.-]+)(?![\w:.-])(?:"[^"]*"|'[^']*'|[^"'<>])*>?/gs
+const RE_MARKUP =
+  /<!--.*?(?:-->|$)|<!\[CDATA\[.*?(?:\]\]>|$)|<(\/?)([\w:.-]+)(?![\w:.-])(?:"[^"]*"|'[^']*'|[^"'<>])*>?/gs
 const RE_END_TAG = /^<\/[\w:.-]+\s*>$/
 const RE_DOCTYPE = /<!doctype(?=\s+svg)/i
 const RE_LINE_TEXT = /.+/g

@@ -43,6 +43,8 @@ beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'podium-guard-'))
   await writeFile(join(folder, 'talk.md'), ARTICLE)
   deck = (await compileArticle(join(folder, 'talk.md'), { outDir: join(folder, 'deck') })).entry
+  // A hand-edited deck can turn Slidev's MCP server on. Its tools read the notes and write the slides.
+  await writeFile(deck, (await readFile(deck, 'utf8')).replace('mcp: false', 'mcp: true'))
   marker = join(folder, 'was-here')
   editor = join(folder, 'editor')
   await writeFile(editor, `#!/bin/sh\ntouch ${marker}\n`)
@@ -217,6 +219,22 @@ describe('plain slidev, with another site open in the presenter’s browser', ()
     expect(await readSlideNumber(audience)).toBe(at)
   })
 
+  it.each([
+    // Without a package's name, so that Slidev itself would answer 400 and install nothing.
+    ['__slidev/optional-deps/install', {}],
+    ['__mcp', { jsonrpc: '2.0', id: 1, method: 'tools/list' }],
+  ])('rejects %s, from its own pages and from a program', async (path, body) => {
+    const post = async (origin: Record<string, string>) => {
+      const headers = { 'content-type': 'application/json', 'accept': 'application/json, text/event-stream', ...origin }
+      const response = await fetch(talk.url + path, { method: 'POST', headers, body: JSON.stringify(body) })
+      return `${response.status} ${await response.text()}`
+    }
+
+    expect(written).toContain('mcp: true')
+    expect(await post({ origin: new URL(talk.url).origin })).toMatch(/^403 The slides are read-only/)
+    expect(await post({})).toMatch(/^403 Forbidden: this server only accepts requests from its own pages/)
+  })
+
   it('shares the presenter’s drawing with the audience', async () => {
     await presenter.bringToFront()
     await presenter.getByTitle(/draw/i).first().click()
@@ -263,6 +281,7 @@ describe('slidev --remote, with another client on the network', () => {
       '@fs/etc/passwd',
       'package.json',
       '__slidev/slides/1.json',
+      '__slidev/optional-deps',
       '__mcp',
     ]
     for (const path of paths) {
@@ -284,10 +303,12 @@ describe('slidev --remote, with another client on the network', () => {
       return [
         await post('/__slidev/slides/4.json', { content: 'Taken over' }),
         await post('/@server-reactive/nav', step),
+        await post('/__slidev/optional-deps/install', {}),
+        await post('/__mcp', {}),
         await opened,
       ]
     }, STEP)
-    expect(tried).toEqual([401, 401, 'refused'])
+    expect(tried).toEqual([401, 401, 401, 401, 'refused'])
     expect(await readFile(deck, 'utf8')).toBe(written)
     await context.close()
   })
@@ -304,6 +325,8 @@ describe('slidev --remote, with another client on the network', () => {
     const phoneContext = await browser.newContext({ viewport: { width: 390, height: 800 }, hasTouch: true })
     const phone = await phoneContext.newPage()
     await phone.goto(/remote control\s+> (.+)/.exec(talk.output())?.[1] ?? `${talk.url}entry?password=open sesame/`)
+    await phone.getByRole('link', { name: 'Presenter' }).waitFor()
+    expect(await phone.getByRole('link', { name: 'Clicker' }).count()).toBe(0)
     await phone.getByRole('link', { name: 'Presenter' }).click()
     await waitForSlide(phone)
     await expectAudienceFollows(phone, audience)

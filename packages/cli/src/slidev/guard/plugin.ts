@@ -49,8 +49,9 @@ async function filterRequest(
  * Protects Slidev's dev server, whose endpoints have no access control. Blocks cross-origin reads and writes, blocks
  * all slide edits, and requires the password with `--remote`.
  * Without it, any page in the presenter's browser could overwrite slides and so run scripts (`/__slidev/slides/…`
- * parses any body), corrupt the shared state (`/@server-reactive/…` validates nothing), control windows and launch the
- * editor. Slidev also sends its password to every page for a client-side check.
+ * parses any body), corrupt the shared state (`/@server-reactive/…` validates nothing), control windows, launch the
+ * editor, read the notes through `/__mcp` and install packages. Slidev also sends its password to every page for a
+ * client-side check.
  * Other pages can't embed the slides either, which includes the preview of Slidev's VS Code extension.
  * Tested in `tests/e2e/guard.test.ts` and documented in docs/guide/presenting.md.
  */

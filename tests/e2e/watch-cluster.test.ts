@@ -133,7 +133,10 @@ it.runIf(hasKubectl)(
     await waitForObjectText(phone, 'Deployment/again', '1 sur 1 prêt')
     await phone.evaluate(() => document.fonts.ready)
     expect(
-      await phone.evaluate(() => [document.fonts.check('18px "Inter Variable"'), document.documentElement.scrollWidth]),
+      await phone.evaluate(() => [
+        document.fonts.check('18px "Inter Variable"', 'a'),
+        document.documentElement.scrollWidth,
+      ]),
     ).toEqual([true, 390])
     expect((await fetch(new URL('/your-cluster', pageUrl))).status).toBe(404)
     await stopProcess(watch)

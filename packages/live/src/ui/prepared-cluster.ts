@@ -43,8 +43,8 @@ function takeOrLoad<Wrong>(step: string, load: (cluster: ClusterClient) => Promi
 
 /** Preloads a scene step (`node-lost/3`), or only the worker, so that interactive mode starts without delay. */
 export function prepareCluster(name: string | undefined, options: RenderOptions): void {
-  // Preload the terminal font to avoid a later reflow.
-  void document.fonts?.load('16px "JetBrains Mono Variable"')
+  // Preload the terminal font to avoid a later reflow. The default text is a space, which every subset has.
+  void document.fonts?.load('16px "JetBrains Mono Variable"', 'a')
   // There is only one served cluster, so it isn't replaced until the user asks.
   if (isServed) void (name && loadSceneStep(name))
   else if (!name) prepared ??= { cluster: createClusterClient(), step: '', begun: Promise.resolve() }

@@ -53,7 +53,8 @@ function applyHeadmatter({ title, slides, brandingCss }: PrintDeck): void {
 async function preloadMathFonts({ slides }: PrintDeck): Promise<void> {
   if (!slides.some(({ parts }) => Object.values(parts).some(html => html.includes('class="katex"')))) return
   const faces = [...document.fonts].filter(({ family }) => /^"?KaTeX_(?:Main|Math|Size|AMS|Caligraphic)/.test(family))
-  await Promise.allSettled([...faces.map(face => face.load()), document.fonts.load('1em "Inter Variable"')])
+  // The default text is a space, which every subset has.
+  await Promise.allSettled([...faces.map(face => face.load()), document.fonts.load('1em "Inter Variable"', 'a')])
 }
 
 async function renderDeck(): Promise<void> {

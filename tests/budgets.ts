@@ -10,6 +10,7 @@ export const BUDGETS = {
   gzippedSimulator: 261,
   realClusterStep: 47,
 
+  editor: 23_000,
   articleSite: 1453,
   proseSite: 1860,
   exampleSite: 2060,

@@ -3,7 +3,7 @@ import type { BrandingConfig } from '../../packages/client/src/shared/branding-c
 import type { EditorDeck, WorkerRequest } from '../../packages/editor/src/worker/types.ts'
 import type { ServedSite } from './fixtures.ts'
 import { Buffer } from 'node:buffer'
-import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
+import { mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -17,6 +17,7 @@ import { findFreePort } from '../../packages/cli/test/free-port.ts'
 import { PODIUM_CLI } from '../../packages/cli/test/run-podium.ts'
 import { editorFileName } from '../../packages/editor/src/start-single-file-editor.ts'
 import { createWordLesson } from '../../packages/formats/test/converters/word-document.ts'
+import { BUDGETS } from '../budgets.ts'
 import { test } from './fixtures.ts'
 import { listFixtureArticles } from './inspect-articles.ts'
 import { startTalk } from './talk-server.ts'
@@ -122,6 +123,16 @@ async function reloadAfterSave(page: Page): Promise<void> {
 }
 
 describe('the web editor', () => {
+  it('is within its budget, with one copy of the libraries that Mermaid uses too', async () => {
+    const folder = join(site, 'desk')
+    const names = await readdir(folder, { recursive: true })
+    const sizes = await Promise.all(names.map(async name => (await stat(join(folder, name))).size))
+    const licenses = await readFile(join(folder, 'licenses.txt'), 'utf8')
+
+    expect(licenses.match(/(?<=^## )(?:elkjs|katex)(?= - )/gm)).toEqual(['elkjs', 'katex'])
+    expect(sizes.reduce((sum, size) => sum + size) / 1000).toBeLessThan(BUDGETS.editor)
+  })
+
   it('adds a sentence with its button, which never wraps onto its own line on a phone', async () => {
     const page = await browser.newPage({ viewport: { width: 390, height: 844 } })
     await page.goto(`${server.url}desk/?lang=en`)

@@ -25,6 +25,8 @@ const domlessEntitiesPlugin: Plugin = {
 export async function createEditorConfig(): Promise<InlineConfig> {
   const folder = join(projectRoot, 'packages/editor/src')
   return mergeConfig(await createRendererConfig('packages/editor/src', [domlessEntitiesPlugin]), {
+    // Mermaid asks for older versions of both, which would be bundled too.
+    resolve: { dedupe: ['elkjs', 'katex'] },
     worker: { format: 'es', plugins: () => [domlessEntitiesPlugin] },
     build: {
       rolldownOptions: { input: { index: join(folder, 'index.html'), draw: join(folder, 'draw.html') } },

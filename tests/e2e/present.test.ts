@@ -164,7 +164,7 @@ it.each(
   await expect.poll(() => hasWorker(page)).toBe(true)
   await page.goto(talk.address('7'))
   await expect.poll(() => page.locator('#slide-content h1:visible').allTextContents()).toEqual(['Seven'])
-  expect(await page.evaluate(() => document.fonts.check('20px "Inter Variable"'))).toBe(true)
+  expect(await page.evaluate(() => document.fonts.check('20px "Inter Variable"', 'Seven'))).toBe(true)
   await context.close()
 })
 
@@ -180,9 +180,13 @@ describe('a presenter and an audience', () => {
 
   it('shows the audience the pointer, zoom and a black screen but no toolbar, and the next step restores the slide', async () => {
     await audience.setViewportSize({ width: 1024, height: 768 })
-    await expect
-      .poll(() => audience.locator('nav').evaluate(({ parentElement }) => getComputedStyle(parentElement!).opacity))
-      .toBe('0')
+    const readToolbarOpacity = () =>
+      audience.locator('nav').evaluate(({ parentElement }) => getComputedStyle(parentElement!).opacity)
+    await expect.poll(readToolbarOpacity).toBe('0')
+    await audience.mouse.move(20, 750)
+    await expect.poll(readToolbarOpacity).toBe('1')
+    await audience.mouse.move(500, 100)
+    await expect.poll(readToolbarOpacity).toBe('0')
     await presenterPage.bringToFront()
     await presenterPage.mouse.move(300, 250)
     await audience.locator('.pointer-dot').waitFor()
@@ -369,16 +373,15 @@ it('keeps the position when the first formula makes Slidev restart its server', 
   const { startedAt } = await readTimer()
   expect(startedAt).toBeGreaterThan(0)
   // The same save deletes the current slide, so finding its predecessor needs the previous deck.
-  await save(
-    `${createSampleArticle(
-      'Seventh version',
-      SLIDE_TITLES.filter(word => word !== 'Four'),
-    )}\n## Last\n\nAnd $x^2$ is a formula.\n`,
-  )
+  const titles = [...SLIDE_TITLES.filter(word => word !== 'Four'), 'Last']
+  await save(createSampleArticle('Seventh version', titles).replace('## Three\n\nOne', '$& $\\ce{H2O}$'))
   await expect.poll(readHeading, { timeout: 120_000 }).toBe('Three')
   for (const window of [presenter, projector])
     await expect.poll(() => getPosition(window).catch(() => 'loading'), { timeout: 120_000 }).toBe('3.0')
   await expect.poll(readTimer).toMatchObject({ status: 'running', startedAt })
+
+  const formula = projector.locator('#slide-content .katex annotation')
+  await expect.poll(() => formula.allTextContents()).toEqual(['\\ce{H2O}'])
 })
 
 it('plays a video for the audience when the presenter starts it', async () => {

@@ -89,7 +89,7 @@ async function holdSlide(no: number): Promise<() => void> {
 }
 
 async function setSyncMode(page: Page, mode: string): Promise<void> {
-  await page.mouse.move(200, 690)
+  await page.mouse.move(20, 700)
   await page.getByTitle('Change sync settings').click()
   await page.getByText(mode, { exact: true }).click()
   await page.getByTitle('Change sync settings').click()

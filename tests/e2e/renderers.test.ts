@@ -1,10 +1,12 @@
-import { copyFile, mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { copyFile, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { resolveProjectPath } from '#base/paths'
 import { compileArticle } from '../../packages/cli/src/deck/compile.ts'
+import { exportPdf } from '../../packages/cli/src/export/pdf/export-pdf.ts'
+import { readPdf } from '../../packages/cli/test/read-pdf.ts'
 import { sampleCases } from '../../packages/compiler/test/sweep.ts'
 import { captureBothRenderers, capturePrintView } from './capture-print-view.ts'
 
@@ -53,4 +55,11 @@ describe('the prebuilt renderer', () => {
     expect(pages.map(({ text }) => text).join()).toContain('Twenty')
     expect(pages.map(({ title }) => title)).toContain('The sum is 42')
   })
+})
+
+it('prints a range with Slidev, without a blank page for the slides after it', async () => {
+  const out = join(folder, 'range.pdf')
+  await exportPdf({ entry, out, range: '2-3', forceSlidev: true })
+
+  expect((await readPdf(await readFile(out))).pages).toHaveLength(2)
 })

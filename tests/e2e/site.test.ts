@@ -170,7 +170,9 @@ describe.each(decksToTest)('the site in $language', ({ language, entry }) => {
       await waitForSlide(page)
       expect(await page.locator('.reader-bar').count()).toBe(0)
       const link = page.locator('#page-root nav .nav-language')
-      await link.hover()
+      await link.waitFor()
+      // The toolbar appears when the pointer reaches its corner.
+      await page.mouse.move(20, 700)
       await link.click()
       await page.waitForURL(url => !url.pathname.endsWith(`/${language}/`) && url.hash.length > 2)
     })
@@ -193,7 +195,7 @@ it('loads no resources from other hosts', async () => {
 it('contains only one 404.html, no _redirects and, outside the editor, no Mermaid, Monaco or KaTeX', async () => {
   const names = await readdir(site.folder(), { recursive: true })
   expect(
-    names.filter(name => !name.startsWith('desk/') && /404\.html|_redirects|mermaid|monaco|katex/.test(name)),
+    names.filter(name => !name.startsWith('desk/') && /404\.html|_redirects|mermaid|monaco|katex/i.test(name)),
   ).toEqual(['404.html'])
 })
 

@@ -115,7 +115,9 @@ describe('the standard Slidev commands', () => {
       expect(await page.locator('#slide-content h1:visible').textContent()).toBe('Meadow')
       await expect.poll(() => searchGoTo(page, 'Orchard')).toContain('Orchard')
 
-      await writeFile(path, saved.replace('# Orchard', '# Vineyard'))
+      // The cover's title is the deck's too, so the page reloads, and would lose a key.
+      await Promise.all([page.waitForEvent('load'), writeFile(path, saved.replace('# Orchard', '# Vineyard'))])
+      await waitForSlide(page)
       await expect.poll(() => searchGoTo(page, 'Vineyard')).toContain('Vineyard')
     } finally {
       await browser.close()

@@ -6,6 +6,9 @@ import { launchBrowser } from './browser.ts'
 import { waitForSlide } from './geometry.ts'
 import { createSampleArticle, presentArticle } from './present-article.ts'
 
+/** Slidev has a page named `clicker`, and takes the rest for a use of addons that aren't installed. */
+const APPENDIX = '\n## Bye\n\n<!-- slide: end -->\n\n## Clicker\n\nUse `v-anime`.\n\n```typst\n= Title\n```\n'
+
 let browser: Browser
 let talk: PresentedArticle
 let page: Page
@@ -13,7 +16,7 @@ const requested: string[] = []
 
 beforeAll(async () => {
   browser = await launchBrowser()
-  talk = await presentArticle(createSampleArticle('Slow'))
+  talk = await presentArticle(createSampleArticle('Slow') + APPENDIX)
   // The overview has two columns, and shows two rows.
   page = await browser.newPage({ viewport: { width: 900, height: 400 }, reducedMotion: 'reduce' })
   page.on('request', request => requested.push(request.url()))
@@ -60,6 +63,18 @@ it('loads the styles of all layouts without a request for each', async () => {
   expect(requested.filter(url => url.includes('/src/styles/layouts/'))).toEqual([])
 })
 
+it('loads only the font subsets that the slides use', () => {
+  const fonts = requested.filter(url => url.includes('.woff2'))
+
+  expect(fonts).toContainEqual(expect.stringContaining('inter-latin'))
+  expect(fonts.filter(url => /cyrillic|greek|vietnamese/.test(url))).toEqual([])
+})
+
+it('asks to install nothing, whatever the slides mention', () => {
+  expect(talk.output()).not.toMatch(/install/i)
+  expect(requested.filter(url => url.includes('optional-deps'))).toEqual([])
+})
+
 it('keeps a step that is taken after a reload has begun', async () => {
   await pressDuringReload(/\/five(?:\?|$)/, ['Space'], () => expect.poll(readClicks).toBe(1))
 
@@ -80,6 +95,10 @@ it('opens the overview at the current slide, and follows the selection', async (
       const { top, bottom } = slide.getBoundingClientRect()
       return top >= 0 && bottom <= innerHeight
     })
+  // Firefox would also scroll a page that embeds the slides. Chromium doesn't, so this looks for the call.
+  await page.evaluate(() => {
+    Element.prototype.scrollIntoView = () => void document.body.classList.add('scrolled-into-view')
+  })
 
   await page.keyboard.press('o')
   await expect.poll(() => isInView(5)).toBe(true)
@@ -91,4 +110,18 @@ it('opens the overview at the current slide, and follows the selection', async (
   await page.locator('.z-modal .slidev-page-5').waitFor({ state: 'detached' })
   await page.keyboard.press('o')
   await expect.poll(() => isInView(5)).toBe(true)
+  expect(await page.locator('body.scrolled-into-view').count()).toBe(0)
+})
+
+it('goes to an appendix slide by its number, before the fuzzy search has loaded', async () => {
+  await page.route(/fuse/, () => {})
+  await page.reload()
+  await waitForSlide(page)
+
+  await page.keyboard.press('g')
+  await page.locator('input:focus').waitFor()
+  await page.keyboard.type('a1\n')
+  await page.waitForURL(/\/clicker$/)
+
+  await page.locator('#slide-content h1:visible', { hasText: 'Clicker' }).waitFor()
 })

@@ -5,6 +5,7 @@ import { dirname, join, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { hashFiles } from '#base/cache'
 import { isWithin, projectRoot, resolveProjectPath } from '#base/paths'
+import { slidevRequire } from './slidev-packages.ts'
 import { claimViteCacheDir } from './vite-cache-dir.ts'
 
 const require = createRequire(import.meta.url)
@@ -31,8 +32,9 @@ export const FONT_PACKAGES: string[] = ['inter', 'jetbrains-mono', 'newsreader']
 
 /** Vite serves any module that a page imports, but a file that a style sheet links to only from an allowed folder. */
 function listFontFolders(): string[] {
-  // Slidev imports the style sheet of its own KaTeX, which needn't be our copy.
-  const katexStyles = createRequire(require.resolve('@slidev/cli/package.json')).resolve('katex/dist/katex.min.css')
+  // Slidev's addon imports the style sheet of its own KaTeX, which needn't be our copy.
+  const addonRequire = createRequire(slidevRequire.resolve('@slidev/addon-katex/package.json'))
+  const katexStyles = addonRequire.resolve('katex/dist/katex.min.css')
   return [
     ...FONT_PACKAGES.map(font => dirname(require.resolve(`${font}/package.json`))),
     join(dirname(katexStyles), 'fonts'),

@@ -16,21 +16,15 @@ const MULTI_FILE_DEPS = [
   '@vueuse/core',
   '@vueuse/core > @vueuse/shared',
   '@vueuse/math',
-  '@vueuse/motion',
-  'drauu',
   'floating-vue',
   'vue-router',
 ]
 
-/** Dependencies that Slidev pre-bundles for Monaco even if it is disabled. They take half of the startup time. */
-const RE_MONACO_DEP = /(?:^|> )(?:typescript|@typescript\/ata)$/
-
-/** Pre-bundles Slidev's multi-file dependencies, and skips those the deck can't use. */
-export function createOptimizeDepsPlugin({ data, userRoot, clientRoot }: ResolvedSlidevOptions): Plugin {
+/** Pre-bundles Slidev's multi-file dependencies. */
+export function createOptimizeDepsPlugin({ userRoot, clientRoot }: ResolvedSlidevOptions): Plugin {
   // Vite resolves `a` in `a > b` from node_modules. A deck outside the project has no Slidev there, so use a relative
   // path.
   const client = normalizePath(relative(join(userRoot, 'node_modules'), clientRoot))
-  const isUsed = (name: string) => data.config.monaco !== false || !RE_MONACO_DEP.test(name)
   return {
     name: 'podium:optimize-deps',
     apply: 'serve',
@@ -38,7 +32,7 @@ export function createOptimizeDepsPlugin({ data, userRoot, clientRoot }: Resolve
       order: 'post',
       handler({ optimizeDeps = {} }) {
         const { include = [], exclude = [] } = optimizeDeps
-        optimizeDeps.include = [...include.filter(isUsed), ...MULTI_FILE_DEPS.map(name => `${client} > ${name}`)]
+        optimizeDeps.include = [...include, ...MULTI_FILE_DEPS.map(name => `${client} > ${name}`)]
         optimizeDeps.exclude = exclude.filter(name => !MULTI_FILE_DEPS.some(path => path.split(' > ').includes(name)))
       },
     },

@@ -4,6 +4,8 @@ import { defineTransformersSetup } from '@slidev/types'
 import extension from '#extension'
 import { importDrawings } from '../drawing-imports.ts'
 import { importArticleText } from '../import-article-text.ts'
+// Enables chemical formulas such as \ce{H2O}. A setup/katex.ts would add KaTeX's fonts to decks without a formula.
+import 'katex/contrib/mhchem'
 
 /** Adds generated imports to a slide. A slide can have only one `<script setup>`, so an existing one is reused. */
 function injectImports(context: MarkdownTransformContext, generators: SlideScriptGenerator[]): void {

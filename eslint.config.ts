@@ -130,7 +130,7 @@ export default antfu(
     rules: { 'ts/no-floating-promises': 'error', 'ts/no-misused-promises': 'error' },
   },
   {
-    files: ['{components,packages,talk}/**/*.{js,ts,vue}', 'setup/{main,root}.ts'],
+    files: ['{components,packages,talk}/**/*.{js,ts,vue}', 'setup/{main,root,routes}.ts'],
     ignores: NODE_ONLY_FILES,
     rules: { 'no-restricted-syntax': ['error', ...NODE_ONLY_SYNTAX] },
   },

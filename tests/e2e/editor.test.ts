@@ -361,6 +361,20 @@ describe('the web editor', () => {
     await context.close()
   })
 
+  it('measures the first label in another script as it does later ones', async () => {
+    const page = await browser.newPage()
+    await page.goto(`${server.url}desk/?lang=en`)
+    const toArticle = (id: string) =>
+      `# Squid\n\n## Arms\n\n\`\`\`mermaid\nflowchart LR\n  ${id}[Щупальца ≠ руки] --> B\n\`\`\`\n`
+    const measureBox = async (id: string) => {
+      await dropFiles(page, { 'squid.md': toArticle(id) })
+      return page.locator(`.thumb [data-node="${id}"] rect`).first().getAttribute('width')
+    }
+
+    expect(await measureBox('First')).toBe(await measureBox('Later'))
+    await page.close()
+  })
+
   it.each([
     ['en', 'over the limit of 1000 cells'],
     ['fr', 'dépasse la limite de 1000 cellules'],

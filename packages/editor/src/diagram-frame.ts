@@ -16,6 +16,10 @@ const page = { evaluate: async (work: (input: unknown) => unknown, input: unknow
 const postToParent = (message: DiagramFrameMessage) => parent.postMessage(message, targetOrigin)
 
 async function renderToMessage(diagram: string): Promise<DiagramFrameMessage> {
+  // Each script has its own font file, and Mermaid would measure a fallback font while that loads.
+  // Every file has a space, which would load them all.
+  await Promise.allSettled([document.fonts.load('560 20px "Inter Variable"', diagram.replaceAll(/\s/g, ''))])
+
   const hash = bytesToHex(sha256(utf8ToBytes(diagram)))
   const drawings = await renderDiagram(page, diagram, hash.slice(0, 16))
   return {
@@ -38,7 +42,5 @@ addEventListener('message', ({ data, source }: MessageEvent<{ diagram: string }>
 
 // The rendering code measures Mermaid's output inside this element.
 document.body.append(document.createElement('main'))
-void document.fonts.load('560 20px "Inter Variable"', 'é').then(() => {
-  Object.assign(globalThis, { mermaid })
-  postToParent({})
-})
+Object.assign(globalThis, { mermaid })
+postToParent({})

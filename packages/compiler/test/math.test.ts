@@ -221,3 +221,10 @@ it.each([
 ])('makes %s valid inline math in a list', (tex, expected) => {
   expect(compileDeck(`## A\n\n- So:\n\n  $$${tex}$$\n- Done`).text).toContain(expected)
 })
+
+it.each([
+  ['\\ce{H2O}', 'H₂O'],
+  ['a\\phantom{+b}+c', 'a+c'],
+])('leaves the invisible parts of %s out of its plain text', (tex, words) => {
+  expect(compileDeck(`## Why $${tex}$\n\none`).text).toContain(`title: Why ${words}`)
+})

@@ -230,6 +230,9 @@ function convertMathmlToText(node: Nodes): string {
   if (!('children' in node) || (node.type === 'element' && node.tagName === 'annotation')) return ''
   const [base = '', first = '', second = ''] = node.children.map(child => convertMathmlToText(child as Nodes))
   switch (node.type === 'element' ? node.tagName : '') {
+    // It only takes up space. mhchem attaches each subscript to an invisible X.
+    case 'mphantom':
+      return ''
     case 'mfrac':
       return `${parenthesize(base)}/${parenthesize(first)}`
     case 'msqrt':

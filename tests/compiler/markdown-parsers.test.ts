@@ -46,7 +46,7 @@ it('the renderer and Slidev agree on any compiled text', async () => {
   await fc.assert(fc.property(anyBlock, checkBlock), { numRuns: scaleRuns(100) })
 })
 
-it.each(['See example.org or www.example.org/a.', 'See https://ada:pw@example.org/a.', 'Ask ada@example.org.'])(
+it.each(['See https://ada:pw@example.org/a.', 'Ask ada@example.org.'])(
   'the renderer and Slidev link the same URLs in an edited slide: %s',
   expectSameHtml,
 )

@@ -126,7 +126,6 @@ export const RELEASED_IMPORTS: Readonly<Record<string, string | readonly string[
     'site/',
     'vite/',
   ].map(folder => `packages/cli/src/${folder}`),
-  'packages/cli/src/build/is-main-module.ts': 'scripts/is-main-module.ts',
   'packages/cli/src/build/slide-export/': 'packages/cli/src/export/',
 
   // 0.11.0

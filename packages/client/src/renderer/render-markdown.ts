@@ -5,8 +5,8 @@ import { createMarkdownExit } from 'markdown-exit'
 import 'katex/contrib/mhchem'
 
 const md = createMarkdownExit({ html: true, xhtmlOut: true, linkify: true, typographer: true, quotes: '""\'\'' })
-// Slidev links these too, which matters in an edited slide.
-md.linkify.set({ fuzzyLink: true, urlAuth: true })
+// Like Slidev's older parser, link a URL that has a user name.
+md.linkify.set({ urlAuth: true })
 
 const renderFormula = (tex: string, displayMode: boolean) =>
   katex.renderToString(tex, { displayMode, throwOnError: false, strict: false })

@@ -3,7 +3,6 @@ import process from 'node:process'
 import { definePreparserSetup } from '@slidev/types'
 import { logProgress } from '../../log/log.ts'
 import { createDeckPreparser } from '../deck-preparser.ts'
-import { ignoreAddonMentions } from '../optional-addons.ts'
 import { stripLineRange } from '../source-lines.ts'
 
 /** How long Slidev waits for a page during export. Its default of 30 s is too short on a busy machine. */
@@ -27,10 +26,7 @@ function reportEditor(path: string): void {
  * button. The side editor is off, because the server's guard rejects its saves.
  */
 export default definePreparserSetup(async ({ filepath, headmatter, mode }) => {
-  await ignoreAddonMentions()
-
-  // Preloading would fetch the subset of every script, in each font.
-  const overrides: Record<string, unknown> = { fonts: { preload: false } }
+  const overrides: Record<string, unknown> = {}
   if (mode === 'dev') {
     overrides.editor = false
     if (headmatter.editor) reportEditor(filepath)

@@ -25,6 +25,8 @@ export default defineTransformersSetup(async () => {
   const generators = [importDrawings, importArticleText, ...scriptGenerators]
   return {
     pre: [...markdownTransformers, context => injectImports(context, generators)],
+    // Slidev would turn file names such as README.md into web links.
+    markdown: [md => void md.linkify.set({ fuzzyLink: false })],
     preCodeblock: [],
     postCodeblock: [],
     post: [],

@@ -16,7 +16,7 @@ const BIBTEX = String.raw`% Kept by me@example.org
 @Article{muller_ponds:20a, author = {M{\"u}ller, Jean-Paul and van der Berg, Piet and Li, Wei},
   title = {{DNA} of \emph{E. coli} \& <script>}, journal = cacm, date = {2020-03}, volume = 3, number = 2, pages = {1--10},
   doi = {10.1000/x_y}}
-@book{muller20b, author = {M{\"u}ller, J. and others}, title = {Toads}, publisher = {Pond Press}, year = 2020}
+@book{muller20b, author = {M{\"u}ller, J. and others}, title = {Toads}, publisher = {Pond and Sons}, year = 2020}
 @article{abs2004, author = {Abs, Tim}, title = {A $5 pond}, journal = {Ponds}, year = 2004, abstract = {It costs $5},
   note = {$ 1 $ 2 $}, url = {https://example.org/a\_b{\_}c?d=1\&e=\%20\#f}}
 @misc{who, author = {{World Health Organization}}, title = {ZQ Report}}
@@ -69,10 +69,10 @@ it.each(['', '## References', '## References\n\n::: {#refs}\n:::'])('lists the c
   expect(texts.slice(1)).toEqual([
     'References',
     'Müller, J.-P., van der Berg, P., and Li, W. (2020a) DNA of E. coli & <script>, Communications of the ACM, 3(2), 1–10.',
-    'Müller, J. et al. (2020b) Toads, Pond Press.',
+    'Müller, J. et al. (2020b) Toads, Pond and Sons.',
     'Ongaro, D. and Ousterhout, J. (2014) In Search of an Understandable Consensus Algorithm, USENIX Annual Technical Conference.',
   ])
-  expect(toPlainText(slides.find(({ id }) => id === 'references')!.body)).toContain('Pond Press')
+  expect(toPlainText(slides.find(({ id }) => id === 'references')!.body)).toContain('Pond and Sons')
   expect(view).toContain('https://doi.org/10.1000/x_y')
   expect(view).not.toContain('ZQ')
 })

@@ -8,6 +8,11 @@ function getReadingHtml(markdown: string): string {
   return buildReadingView(`## A\n\n${markdown}`, { file: 'a.md' }).passages[0]!.bodyHtml
 }
 
+it('keeps adjacent keys apart on a slide', async () => {
+  const { text } = await renderSlideContent(getSectionMarkdown('Press <kbd>Ctrl</kbd><kbd>Alt</kbd><kbd>C</kbd> now.'))
+  expect(text).toContain('Press CtrlAltC now.')
+})
+
 describe('ruby', () => {
   const ruby = (base: string, reading: string) => `<ruby>${base}<rp>(</rp><rt>${reading}</rt><rp>)</rp></ruby>`
 

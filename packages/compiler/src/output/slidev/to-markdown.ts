@@ -188,11 +188,17 @@ function createRubyHandler(target: TextTarget): Handle {
   }
 }
 
+/** What Slidev or Markdown would interpret between backticks. */
+const RE_UNSAFE_CODE =
+  // eslint-disable-next-line no-control-regex
+  /<!--|-->|\[click|[`|\u0000-\u001F]|^\s|\s$|<Tweet|<BlueSky|^$|\]\(|\{monaco|url\(|\$.*\$/i
+
 function createInlineCodeHandler(target: TextTarget): Handle {
-  return (node: InlineCode) => {
+  return (node: InlineCode, _: Parents | undefined, __: State, info: Info) => {
     const value = node.value.replace(/\n/g, ' ')
-    // eslint-disable-next-line no-control-regex
-    if (/<!--|-->|\[click|[`|\u0000-\u001F]|^\s|\s$|<Tweet|<BlueSky|^$|\]\(|\{monaco|url\(|\$.*\$/i.test(value))
+    // The backticks of two adjacent spans would join.
+    const followsCode = info.before === '`'
+    if (followsCode || RE_UNSAFE_CODE.test(value))
       return `<code${target === 'slide' ? ' v-pre' : ''}>${escapeSyntax(value)}</code>`
     return `\`${value}\``
   }

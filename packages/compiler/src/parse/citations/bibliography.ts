@@ -90,7 +90,9 @@ export function createBibliography(files: { name: string; text: string }[]): Bib
         properties: prepareFields(entry.properties),
       }))
       const [item] = parser.input.chain(raw, ENTRY_OPTIONS)
-      return { ...item, id: key } as CslItem
+      // BibLaTeX reads "Taylor and Francis" as a list of two.
+      const publisher = [item?.publisher ?? []].flat().join(' and ')
+      return { ...item, id: key, publisher } as CslItem
     } catch {
       // Its errors have no common type, and quote the file.
       return { problem: `its entry in ${entry.name} is not valid BibTeX. Check its commas and braces` }

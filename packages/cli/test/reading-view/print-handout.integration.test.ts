@@ -18,10 +18,10 @@ async function findTextColour(bytes: Uint8Array, character: string) {
   return argsArray[fnArray.lastIndexOf(OPS.setFillRGBColor, shownAt)][0]
 }
 
-it("prints code without a grammar in a light colour, on the theme's dark panel", async () => {
+it("prints code without a grammar in a light colour, on the dark panel of a site's handout", async () => {
   const folder = createProject({ 'a.md': '---\nlang: en\n---\n\n# Graphs\n\n## One\n\n```dot\nZ -> Z\n```\n' })
   const deck = await compileArticle(join(folder, 'a.md'), { outDir: join(folder, 'deck') })
-  await printHandout(await prepareDeckReading(deck), { a4: join(folder, 'a.pdf') })
+  await printHandout(await prepareDeckReading(deck, { links: {} }), { a4: join(folder, 'a.pdf') })
 
   expect(await findTextColour(await readFile(join(folder, 'a.pdf')), 'Z')).toMatch(/^#(?:[d-f]\w){3}$/)
 })

@@ -71,6 +71,13 @@ it.each([
   await expect.poll(getBarColor).toBe(color)
 })
 
+it('keeps a night slide dark when it is opened again', async () => {
+  for (const number of [3, 2, 3, 4, 3]) await openSlide(number)
+  await page.locator('#slide-content [data-slidev-no="3"].slidev-page-active').waitFor()
+
+  expect(await openSlide(3)).toBe('rgb(14, 23, 41)')
+})
+
 it('follows the colour scheme', async () => {
   const dark = await openSlide(3)
   const light = await openSlide(2)

@@ -129,7 +129,7 @@ function checkTopLevelImport(file: string, { specifier, path, isEntryPoint }: Re
 
 function findViolation(file: string, imported: ResolvedImport): Violation {
   const { path } = imported
-  const mayImportCompat = RE_COMPAT.test(file) || file.startsWith('tests/compat/')
+  const mayImportCompat = RE_COMPAT.test(file) || file.startsWith('tests/migrations/')
   if (RE_COMPAT.test(path) && !RE_COMPAT_ENTRY.test(path) && !mayImportCompat) return 'compat'
 
   const own = getPackage(file)

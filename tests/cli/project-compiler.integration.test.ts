@@ -8,7 +8,7 @@ import { listFilesRecursively } from '#base/cache'
 import { resolveProjectPath } from '#base/paths'
 import { loadProject, selectDecks } from '../../packages/cli/src/deck/project-config.ts'
 import { createProjectCompiler } from '../../packages/cli/src/project-compiler.ts'
-import { createClone, runNode } from '../compat/upgraded-clone.ts'
+import { createClone, runNode } from '../talk/create-clone.ts'
 
 /** A cold compile takes a few seconds, or a minute on a busy machine. */
 const TIMEOUT_MS = 300_000

@@ -5,7 +5,7 @@ import { parse } from 'yaml'
 import { projectRoot } from '#base/paths'
 import { isFullRun } from '../../packages/compiler/test/sweep.ts'
 import { BUDGETS } from '../budgets.ts'
-import { FIXTURES, readText } from '../compat/upgraded-clone.ts'
+import { FIXTURES, readText } from '../talk/create-clone.ts'
 import { forbidSources } from './forbid-sources.ts'
 import { environment, execOptions, installGlobally, run, usePackageFolder } from './run-npm.ts'
 import {

@@ -6,7 +6,7 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { projectRoot } from '#base/paths'
 import { servePrintPage } from '../../packages/cli/src/export/pdf/prebuilt/serve-print-page.ts'
 import { BUDGETS } from '../budgets.ts'
-import { createClone, readText, runNode } from '../compat/upgraded-clone.ts'
+import { createClone, readText, runNode } from '../talk/create-clone.ts'
 import { listPages } from './read-docs.ts'
 
 const manifest = JSON.parse(readFileSync(join(projectRoot, 'package.json'), 'utf8'))

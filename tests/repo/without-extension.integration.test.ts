@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import { readPdf } from '../../packages/cli/test/read-pdf.ts'
 import { isFullRun } from '../../packages/compiler/test/sweep.ts'
 import { EXTENSION_PACKAGES } from '../../scripts/import-rules.ts'
-import { createClone, readText, runNode } from '../compat/upgraded-clone.ts'
+import { createClone, readText, runNode } from '../talk/create-clone.ts'
 
 const ARTICLE = '---\ntitle: Tea\nlang: en\n---\n\n## Brewing\n\nUse water that has just boiled.\n'
 

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { expect, it } from 'vitest'
 import { resolveProjectPath } from '#base/paths'
-import { createClone } from '../compat/upgraded-clone.ts'
+import { createClone } from './create-clone.ts'
 
 const SCRIPT = 'tests/talk/print-build-inputs.ts'
 

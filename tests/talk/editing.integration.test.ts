@@ -7,7 +7,7 @@ import { expect, it } from 'vitest'
 import { findTalkCaptions } from '../../packages/cli/src/slidev/borrow-captions.ts'
 import { readSlides } from '../../packages/cli/src/slidev/restore-deck.ts'
 import { readPdf } from '../../packages/cli/test/read-pdf.ts'
-import { createClone, readText, removeScenes } from '../compat/upgraded-clone.ts'
+import { createClone, readText, removeScenes } from './create-clone.ts'
 
 const ARTICLE = 'talk/article/introducing-kubernetes-architecture.en.md'
 const CAPTION = findTalkCaptions('EtcdKeys', { view: 'members' }, 'en')![0]!

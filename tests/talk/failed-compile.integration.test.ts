@@ -3,7 +3,7 @@ import { appendFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'
 import { expect, it } from 'vitest'
-import { createClone, readText, runNode } from '../compat/upgraded-clone.ts'
+import { createClone, readText, runNode } from './create-clone.ts'
 
 const ARTICLE = 'talk/article/short.md'
 const TEXT = '# Short\n\n## Watch {#watch}\n\nA watch stays open.\n\n## Words {#words}\n\nThere are four words.\n'

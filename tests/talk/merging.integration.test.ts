@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'
 import { expect, it } from 'vitest'
-import { createClone, readText, removeScenes } from '../compat/upgraded-clone.ts'
+import { createClone, readText, removeScenes } from './create-clone.ts'
 
 const SETUP = `
   import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { appendFileSync, mkdirSync, renameSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, it } from 'vitest'
-import { createClone, readText, runNode } from '../compat/upgraded-clone.ts'
+import { createClone, readText, runNode } from './create-clone.ts'
 
 const IMPORTS = `import { writeFileSync } from 'node:fs'
 import { getSceneCaptions } from './packages/kubernetes/src/scene-files/presenter-cues.ts'

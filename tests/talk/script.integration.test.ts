@@ -9,7 +9,7 @@ import { getSlideMinutes } from '#compiler'
 import { PASSAGE_RULE, splitAtClicks } from '#compiler/notes'
 import talk from '../../deck.config.ts'
 import { compileSources } from '../../packages/cli/src/deck/compile-sources.ts'
-import { createClone, readText, runNode } from '../compat/upgraded-clone.ts'
+import { createClone, readText, runNode } from './create-clone.ts'
 
 const ENTRY = resolveProjectPath('unwritten.md')
 

@@ -6,7 +6,7 @@ import {
   readChecksumBlock,
   removeChecksumBlock,
 } from '../../packages/cli/src/slidev/checksum-block.ts'
-import { createClone, readText, runNode } from '../compat/upgraded-clone.ts'
+import { createClone, readText, runNode } from './create-clone.ts'
 
 const getArticle = (language: string) => `talk/article/introducing-kubernetes-architecture.${language}.md`
 

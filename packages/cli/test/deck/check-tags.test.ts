@@ -117,7 +117,7 @@ it.each(['EtcdWatch', 'SchedulerDecision', 'Scene', 'Diagram', 'EtcdKeys'])('kno
 
 it('accepts the released tags', async () => {
   const lines = readFileSync(resolveProjectPath('tests/fixtures/released/8beba6ae/tags.md'), 'utf8').split('\n')
-  // Scenes take seconds to simulate, and tests/compat plays them.
+  // Scenes take seconds to simulate, and tests/migrations plays them.
   expect(await checkSlide(lines.filter(line => !line.startsWith('<Scene ')).join('\n'))).toEqual([])
 })
 

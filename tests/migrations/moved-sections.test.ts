@@ -11,7 +11,7 @@ import { listHiddenText } from '../../packages/cli/src/deck/merge/hidden-text.ts
 import { hideSplitSection } from '../../packages/cli/src/deck/merge/hide-split-slide.ts'
 import { readMergeBase } from '../../packages/cli/src/deck/merge/merge-base.ts'
 import { addPartChecksums, mergeDecks } from '../../packages/cli/src/deck/merge/merge-decks.ts'
-import { FIXTURES, readText } from './upgraded-clone.ts'
+import { FIXTURES, readText } from '../talk/create-clone.ts'
 
 const MARKET = 'ovh-and-french-market'
 

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { compileCourse } from '../../packages/cli/src/course/compile-course.ts'
 import { prepareDeckReading } from '../../packages/cli/src/reading-view/prepare-from-deck.ts'
 import { readProject } from '../../packages/cli/test/run-podium.ts'
-import { FIXTURES, readText } from './upgraded-clone.ts'
+import { FIXTURES, readText } from '../talk/create-clone.ts'
 
 const COURSE = join(FIXTURES, '0.8.0/course')
 const outDir = mkdtempSync(join(tmpdir(), 'released-project-'))

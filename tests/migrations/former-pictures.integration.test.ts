@@ -16,7 +16,7 @@ import { listShownCaptions } from '../../packages/cli/src/reading-view/shown-cap
 import { convertFencesToTags } from '../../packages/cli/src/slidev/fences/named-fences.ts'
 import { listFormerPictures } from './former-pictures.ts'
 import { readDeck } from './read-deck.ts'
-import { createClone, FIXTURES, readText, runNode } from './upgraded-clone.ts'
+import { createClone, FIXTURES, readText, runNode } from '../talk/create-clone.ts'
 
 const FORMER_SLIDES = new Map(listFormerPictures('0.12.0').map(former => [former.id, former]))
 const IDS = [...FORMER_SLIDES.keys()]

@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, it } from 'vitest'
 import { readPdf } from '../../packages/cli/test/read-pdf.ts'
-import { createClone, readText, runNode } from './upgraded-clone.ts'
+import { createClone, readText, runNode } from '../talk/create-clone.ts'
 
 function createEditedClone(files: Record<string, string>): string {
   const clone = createClone()

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { compile } from '#compiler'
 import { compileArticle } from '../../packages/cli/src/deck/compile.ts'
 import { readDeck } from './read-deck.ts'
-import { FIXTURES, readText } from './upgraded-clone.ts'
+import { FIXTURES, readText } from '../talk/create-clone.ts'
 
 const RELEASE = join(FIXTURES, '79d6fb1c')
 const ARTICLE = join(RELEASE, 'lesson/directives.md')

@@ -6,7 +6,7 @@ import { findChecksumDamage } from '../../packages/cli/src/deck/merge/find-damag
 import { addPartChecksums, mergeDecks } from '../../packages/cli/src/deck/merge/merge-decks.ts'
 import { splitDeck } from '../../packages/cli/src/deck/merge/slide-parts.ts'
 import { generate } from '../../packages/cli/test/deck/sample-deck.ts'
-import { FIXTURES, listReleasesSince, readText } from './upgraded-clone.ts'
+import { FIXTURES, listReleasesSince, readText } from '../talk/create-clone.ts'
 
 const talk = readText(FIXTURES, '0.12.0/slides.md')
 const editTalk = (deck: string) => deck.replace('# Four words you’ll need', '# Vocabulary')

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { sampleCases } from '../../packages/compiler/test/sweep.ts'
 import { readDeck } from './read-deck.ts'
-import { createClone, FIXTURES, getReleasedTalk, readText, runNode } from './upgraded-clone.ts'
+import { createClone, FIXTURES, getReleasedTalk, readText, runNode } from '../talk/create-clone.ts'
 
 it.each(
   sampleCases(

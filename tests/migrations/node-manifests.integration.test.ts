@@ -5,7 +5,7 @@ import { expect, it } from 'vitest'
 import { sampleCases } from '../../packages/compiler/test/sweep.ts'
 import { selectMarkedText } from '../../packages/components/src/scheduler/input/legacy-nodes.ts'
 import { parseSnippet } from '../../packages/components/src/scheduler/input/parse-snippet.ts'
-import { createClone, FIXTURES, readText, runNode } from './upgraded-clone.ts'
+import { createClone, FIXTURES, readText, runNode } from '../talk/create-clone.ts'
 
 const released = readText(FIXTURES, '8beba6ae/nodes.yaml')
 const current = readText(FIXTURES, '9d3ebe8a/nodes.yaml')

@@ -23,7 +23,7 @@ import { omitSinglePart } from '../../packages/scenes/src/frames/scene-sequences
 import { listKeysForCopies } from '../../scripts/list-retired-messages.ts'
 import { STREET_STEPS } from '../../talk/components/street/steps.ts'
 import { getIllustrationFrames } from '../talk/illustration-frames.ts'
-import { FIXTURES, listReleasesSince, readText } from './upgraded-clone.ts'
+import { FIXTURES, listReleasesSince, readText } from '../talk/create-clone.ts'
 
 /** A later release lists only its new props. */
 const releasedProps = listReleasesSince('8beba6ae').flatMap(release =>

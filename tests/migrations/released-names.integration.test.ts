@@ -9,7 +9,7 @@ import { loadCommand } from '../../packages/cli/src/command-list.ts'
 import { compileArticle } from '../../packages/cli/src/deck/compile.ts'
 import { readSlides } from '../../packages/cli/src/slidev/restore-deck.ts'
 import { createProject, readProject, runPodium } from '../../packages/cli/test/run-podium.ts'
-import { FIXTURES, listReleasesSince, readText } from './upgraded-clone.ts'
+import { FIXTURES, listReleasesSince, readText } from '../talk/create-clone.ts'
 
 const EXERCISE = 'goal: Scale the shop.\nsolved:\n- 3 pods -l app=shop ready'
 

@@ -6,7 +6,7 @@ import { Document, parse } from 'yaml'
 import { findTalkCaptions } from '../../packages/cli/src/slidev/borrow-captions.ts'
 import { flattenMessages } from '../../packages/client/src/locales/read.ts'
 import { isFullRun, sampleCases } from '../../packages/compiler/test/sweep.ts'
-import { createClone, FIXTURES, getReleasedTalk, readText, runNode } from './upgraded-clone.ts'
+import { createClone, FIXTURES, getReleasedTalk, readText, runNode } from '../talk/create-clone.ts'
 
 type Outputs = Record<'slides' | 'notes' | 'reading' | 'handout', string>
 
@@ -67,7 +67,7 @@ function inspect(clone: string, language: string): Outputs {
     article.replaceAll('```scene', '```text').replace(RE_SCENE_DIRECTIVE, ''),
   )
 
-  const { status, stdout, stderr } = runNode(clone, 'tests/compat/inspect-captions.ts', language)
+  const { status, stdout, stderr } = runNode(clone, 'tests/migrations/inspect-captions.ts', language)
   expect(status, stderr).toBe(0)
   return JSON.parse(stdout)
 }

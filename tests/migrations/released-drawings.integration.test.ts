@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import { resolveProjectPath } from '#base/paths'
 import { addReleasedDefinition } from '../../packages/cli/src/upgrade/released-illustrations.ts'
 import { renderPortrait } from '../../talk/components/render-portrait.ts'
-import { createClone, readText, runNode } from './upgraded-clone.ts'
+import { createClone, readText, runNode } from '../talk/create-clone.ts'
 
 const BARE_METAL = `import { createPart } from '#kubernetes/drawing'
 import { drawPod } from './shapes.ts'

@@ -17,7 +17,7 @@ import { findTalkCaptions } from '../../packages/cli/src/slidev/borrow-captions.
 import { restoreDeck } from '../../packages/cli/src/slidev/restore-deck.ts'
 import { readPdf } from '../../packages/cli/test/read-pdf.ts'
 import { isFullRun } from '../../packages/compiler/test/sweep.ts'
-import { createClone, FIXTURES, readText, removeScenes } from './upgraded-clone.ts'
+import { createClone, FIXTURES, readText, removeScenes } from '../talk/create-clone.ts'
 
 const RE_SCENE_TAG = /<(?:Scene|EtcdWatch|SchedulerDecision)\s/
 

@@ -1,6 +1,6 @@
 import { parseSync } from '@slidev/parser'
 import { findParentSlide, resolveMovedSlide } from '../../packages/client/src/slidev/resolve-moved-slide.ts'
-import { readText } from './upgraded-clone.ts'
+import { readText } from '../talk/create-clone.ts'
 
 /** Parses a deck, and opens its slides by URL as the site does. */
 export function readDeck(folder: string, name: string) {

@@ -3,7 +3,7 @@ import { basename, join } from 'node:path'
 import { expect, it } from 'vitest'
 import { parse, stringify } from 'yaml'
 import { sampleCases } from '../../packages/compiler/test/sweep.ts'
-import { createClone, FIXTURES, getReleasedTalk, readText, runNode } from './upgraded-clone.ts'
+import { createClone, FIXTURES, getReleasedTalk, readText, runNode } from '../talk/create-clone.ts'
 
 /** By fixture folder: the caption key of each step of each scene. */
 const releasedSteps: Record<string, Record<string, string>> = JSON.parse(readText(FIXTURES, 'scene-steps.json'))
@@ -64,7 +64,7 @@ it("plays and draws a user's copies of each release's scenes", { timeout: 600_00
   const expected = Object.fromEntries(
     copies.flatMap(({ prefix, played }) => played.map(([name, steps]) => [prefix + name, steps])),
   )
-  const { status, stdout, stderr } = runNode(clone, 'tests/compat/inspect-scenes.ts', ...Object.keys(expected))
+  const { status, stdout, stderr } = runNode(clone, 'tests/migrations/inspect-scenes.ts', ...Object.keys(expected))
   expect(status, stderr).toBe(0)
   expect(JSON.parse(stdout)).toEqual(expected)
 })

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import { findTalkCaptions } from '../../packages/cli/src/slidev/borrow-captions.ts'
 import { readPdf } from '../../packages/cli/test/read-pdf.ts'
 import { isFullRun } from '../../packages/compiler/test/sweep.ts'
-import { createClone, FIXTURES, readText, runNode } from './upgraded-clone.ts'
+import { createClone, FIXTURES, readText, runNode } from '../talk/create-clone.ts'
 
 const SLIDES = { mine: { component: 'Mine' }, nodes: { component: 'NodeJars', props: { tells: 'question' } } }
 const DECKS = [{ article: 'mine.md', language: 'en', output: 'decks/mine.md', slides: SLIDES }]

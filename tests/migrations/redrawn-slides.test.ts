@@ -12,7 +12,7 @@ import { borrowCaptions, findTalkCaptions } from '../../packages/cli/src/slidev/
 import { convertFencesToTags } from '../../packages/cli/src/slidev/fences/named-fences.ts'
 import { readComponentTags } from '../../packages/cli/src/slidev/read-component-tags.ts'
 import { listFormerPictures } from './former-pictures.ts'
-import { FIXTURES, readText } from './upgraded-clone.ts'
+import { FIXTURES, readText } from '../talk/create-clone.ts'
 
 const released = readText(FIXTURES, '0.12.0/slides.md')
 const lastReleased = readText(FIXTURES, '0.13.0/slides.md')

@@ -51,7 +51,7 @@ export function createClone(): string {
   const clone = createTestFolder(CLONE_PATH)
   const { files } = JSON.parse(readText(resolveProjectPath('package.json'))) as { files: string[] }
   const sources = files.map(pattern => pattern.split('/')[0]!).filter(path => path !== 'dist' && path !== 'packages')
-  for (const path of new Set([...sources, ...listPackageSources(), 'package.json', 'scripts', 'tests/compat']))
+  for (const path of new Set([...sources, ...listPackageSources(), 'package.json', 'scripts', 'tests/migrations']))
     fs.cpSync(resolveProjectPath(path), join(clone, path), { recursive: true })
   linkDependencies(clone)
   return clone

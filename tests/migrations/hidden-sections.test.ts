@@ -4,7 +4,7 @@ import { buildReadingView } from '#compiler'
 import { loadBaseArticle } from '../../packages/cli/src/deck/base-article.ts'
 import { sampleCases } from '../../packages/compiler/test/sweep.ts'
 import { movedSlides } from '../../talk/article/moved-slides.ts'
-import { FIXTURES, readText } from './upgraded-clone.ts'
+import { FIXTURES, readText } from '../talk/create-clone.ts'
 
 /** By release, the subsections of each ID that covered more than before. Add those of each new release. */
 const released: Record<string, Record<string, string>> = JSON.parse(readText(FIXTURES, 'talk-sections.json'))

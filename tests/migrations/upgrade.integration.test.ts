@@ -6,9 +6,9 @@ import { parse, stringify } from 'yaml'
 import { resolveProjectPath } from '#base/paths'
 import { sampleCases } from '../../packages/compiler/test/sweep.ts'
 import { rewriteReleasedImports } from '../../packages/kubernetes/src/scene-files/rewrite-imports.ts'
-import { createClone, FIXTURES, readText, runNode } from './upgraded-clone.ts'
+import { createClone, FIXTURES, readText, runNode } from '../talk/create-clone.ts'
 
-const INSPECT_SCRIPT = 'tests/compat/inspect-slides.ts'
+const INSPECT_SCRIPT = 'tests/migrations/inspect-slides.ts'
 
 /**
  * By release: the names that its config, its scene guide and its shipped scenes import. From 8beba6ae on, only the new

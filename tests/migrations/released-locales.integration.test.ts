@@ -6,7 +6,7 @@ import { parse, stringify } from 'yaml'
 import { flattenMessages, readMessages, readRetiredMessages } from '../../packages/client/src/locales/read.ts'
 import { hashWording } from '../../packages/client/src/locales/retired-messages.ts'
 import { findMessage } from '../../packages/client/src/locales/translate.ts'
-import { createClone, FIXTURES, listReleasesSince, readText, removeScenes, runNode } from './upgraded-clone.ts'
+import { createClone, FIXTURES, listReleasesSince, readText, removeScenes, runNode } from '../talk/create-clone.ts'
 
 const getWording = (language: string, key: string) => findMessage(readMessages(language), key)
 

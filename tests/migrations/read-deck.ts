@@ -1,5 +1,5 @@
 import { parseSync } from '@slidev/parser'
-import { findParentSlide, resolveMovedSlide } from '../../packages/client/src/slidev/resolve-moved-slide.ts'
+import { findParentSlide, resolveMovedSlide } from '../../packages/client/src/migrations/resolve-moved-slide.ts'
 import { readText } from '../talk/create-clone.ts'
 
 /** Parses a deck, and opens its slides by URL as the site does. */

@@ -4,7 +4,7 @@ import { parseSync } from '@slidev/parser'
 import { expect, it } from 'vitest'
 import { compileCourse } from '../../packages/cli/src/course/compile-course.ts'
 import { createProject, readProject } from '../../packages/cli/test/run-podium.ts'
-import { resolveMovedSlide } from '../../packages/client/src/slidev/resolve-moved-slide.ts'
+import { resolveMovedSlide } from '../../packages/client/src/migrations/resolve-moved-slide.ts'
 import { FIXTURES } from '../talk/create-clone.ts'
 
 interface ReleasedCourse {

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { expect, it } from 'vitest'
 import config from '../../deck.config.ts'
-import { findParentSlide, resolveMovedSlide } from '../../packages/client/src/slidev/resolve-moved-slide.ts'
+import { findParentSlide, resolveMovedSlide } from '../../packages/client/src/migrations/resolve-moved-slide.ts'
 import { movedSlides } from '../../talk/article/moved-slides.ts'
 
 /** The slide ids of each release, as used in URLs: `#/hub`. From 8beba6ae on, only the new ones. */

@@ -7,7 +7,7 @@ import { formatDate, getPercentDone } from './progress.ts'
 export function formatResults(contents: TableOfContents, progress: Progress, now: Date): string {
   const t = getMessages('site', contents.language)
   function formatDetails({ solved, commands, hints }: ExerciseProgress): string {
-    // An earlier release recorded nothing else.
+    // Progress imported from `podium-tasks` has no date or counts.
     if (solved === true) return ''
     const hintCount = t('results.hints', { count: hints })
     const details = solved

@@ -1,10 +1,11 @@
 /** A student's progress. It is stored per site, because sites on GitHub Pages share an origin. */
 import type { Place } from './page-state.ts'
 import type { Unit } from './table-of-contents.ts'
+import { importOriginProgress } from '../migrations/import-origin-progress.ts'
 import { getPageInfo, getPageState, updatePageState } from './page-state.ts'
 
 export interface ExerciseProgress {
-  /** The local date as `2027-01-12`, or true if an earlier release recorded it. */
+  /** The local date as `2027-01-12`, or true if it was imported without one. */
   solved?: string | true
   commands: number
   hints: number
@@ -22,16 +23,12 @@ export interface Progress {
   exercises: Record<string, ExerciseProgress>
 }
 
-/** Earlier releases stored these for the whole origin. They stay, because another site may not have imported them. */
-const LEGACY_SOLVED_KEY = 'podium-tasks'
-const LEGACY_WORK_PREFIX = 'podium-exercise:'
-
 const getProgressKey = (): string => `podium:${getPageInfo().root.pathname}`
 const getWorkPrefix = (): string => `${getProgressKey()} exercise:`
 
-function parseJson(text: string | null): unknown {
+function parseJson(text: string): unknown {
   try {
-    return JSON.parse(text ?? 'null')
+    return JSON.parse(text)
   } catch {
     return null
   }
@@ -57,15 +54,8 @@ function toProgress(value: unknown): Progress {
   }
 }
 
-function importLegacyProgress(): Progress {
-  const progress = toProgress({})
-  for (const key of Object.keys(localStorage).filter(key => key.startsWith(LEGACY_WORK_PREFIX))) {
-    const [id, work] = [key.slice(LEGACY_WORK_PREFIX.length), localStorage.getItem(key) ?? '']
-    localStorage.setItem(getWorkPrefix() + id, work)
-    progress.exercises[id] = { commands: 0, hints: 0 }
-  }
-  const solved = parseJson(localStorage.getItem(LEGACY_SOLVED_KEY))
-  for (const id of Array.isArray(solved) ? solved : []) progress.exercises[id] = { solved: true, commands: 0, hints: 0 }
+function startProgress(): Progress {
+  const progress = toProgress({ exercises: importOriginProgress(getWorkPrefix()) })
   localStorage.setItem(getProgressKey(), JSON.stringify(progress))
   return progress
 }
@@ -76,7 +66,7 @@ export function readProgress(): Progress {
   if (unsavedProgress) return toProgress(unsavedProgress)
   try {
     const stored = localStorage.getItem(getProgressKey())
-    return stored === null ? importLegacyProgress() : toProgress(parseJson(stored))
+    return stored === null ? startProgress() : toProgress(parseJson(stored))
   } catch {
     return toProgress({})
   }
@@ -114,7 +104,7 @@ export function updateProgress(change: (progress: Progress) => void): void {
 
 /** Returns the localStorage key of an exercise's unfinished work. */
 export function getWorkKey(id: string): string {
-  // The first read imports the work of earlier releases.
+  // The first read imports the work that was stored for the whole origin.
   readProgress()
   return getWorkPrefix() + id
 }

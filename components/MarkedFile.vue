@@ -5,7 +5,6 @@ import ActorSymbol from '../packages/client/src/slide/ActorSymbol.vue'
 import { getDeckLanguage } from '../packages/client/src/slide/deck-language.ts'
 import { useSinglePagePrint } from '../packages/client/src/slide/useSinglePagePrint.ts'
 import { useSteps } from '../packages/client/src/slide/useSteps.ts'
-import { selectMarkedText } from '../packages/components/src/scheduler/input/legacy-nodes.ts'
 import { describeSnippetProblem } from '../packages/kubernetes/src/slide/snippet-problem.ts'
 import SteppedIllustration from '../packages/scenes/src/illustration/SteppedIllustration.vue'
 import SceneProblem from '../packages/scenes/src/player/SceneProblem.vue'
@@ -14,18 +13,15 @@ import { drawYourGoal } from '../talk/components/illustrations/your-goal.ts'
 /** Text by language, with English as the fallback. */
 type Translations = Record<string, string>
 
-/** `says` is the released name of `label`. */
-type Labelled = { label: Translations } | { says: Translations }
-
 /** Shows a file and annotates one line per click. An optional last click adds something that no line states. */
 const props = withDefaults(
   defineProps<{
     /** Name of a file in snippets/. */
     of: string
     /** `line` is the start of the line to annotate, without indentation. */
-    marks?: ({ line: string } & Labelled)[]
+    marks?: { line: string; label: Translations }[]
     /** Shown at the last click, in the responsible actor's colour. */
-    answer?: { actor: SymbolName; words: Translations } & Labelled
+    answer?: { actor: SymbolName; words: Translations; label: Translations }
     /** Shows a Deployment with all its labels at once, and then that no line picks a machine. */
     drawn?: boolean
   }>(),
@@ -36,12 +32,10 @@ const files = import.meta.glob<string>('../snippets/*.yaml', { query: '?raw', im
 const problem = describeSnippetProblem('MarkedFile', props, files)
 
 const localize = (words: Translations) => words[getDeckLanguage()] ?? words.en
-const getTranslations = (item: Labelled) => ('label' in item ? item.label : item.says)
-const getLabel = (item: Labelled) => localize(getTranslations(item))
 const drawnMarks = props.marks.map(mark => ({
   line: mark.line,
-  label: getLabel(mark) ?? '',
-  isFallback: !(getDeckLanguage() in getTranslations(mark)),
+  label: localize(mark.label) ?? '',
+  isFallback: !(getDeckLanguage() in mark.label),
 }))
 const count = props.marks.length + (props.answer ? 1 : 0)
 const clicks = useSteps(props.drawn ? 0 : count)
@@ -50,9 +44,8 @@ const step = computed(() => (isSinglePagePrint.value ? count + 1 : clicks.value)
 
 const RE_INDENT = /^\s*(?:- )?/
 const findMark = (text: string) => props.marks.findIndex(({ line }) => text.replace(RE_INDENT, '').startsWith(line))
-const hasMarkedLine = (text: string) => text.split('\n').some(line => findMark(line) >= 0)
 
-const file = selectMarkedText(props.of, files[`../snippets/${props.of}`] ?? '', hasMarkedLine)
+const file = files[`../snippets/${props.of}`] ?? ''
 const lines = computed(() =>
   file
     .trimEnd()
@@ -60,7 +53,11 @@ const lines = computed(() =>
     .map(text => {
       const at = findMark(text)
       // Split out the YAML keys, which are shown in bold.
-      return { at, pieces: text.split(/([\w-]+:)(?= |$)/), label: at < 0 ? undefined : getLabel(props.marks[at]!) }
+      return {
+        at,
+        pieces: text.split(/([\w-]+:)(?= |$)/),
+        label: at < 0 ? undefined : localize(props.marks[at]!.label),
+      }
     }),
 )
 </script>
@@ -84,7 +81,7 @@ const lines = computed(() =>
       :style="{ '--hue': `var(--actor-${answer.actor})`, '--on': `var(--actor-${answer.actor}-ink)` }"
     >
       <ActorSymbol :name="answer.actor" plain :size="24" /> <span>{{ localize(answer.words) }}</span> <b>{{
-        getLabel(answer)
+        localize(answer.label)
       }}</b>
     </p>
   </div>

@@ -21,12 +21,11 @@ export function enlargeSmallText(svg: string, width: number, height: number): st
     .replace(' viewBox=', ` style="${style}" viewBox=`)
 }
 
-/** A merge may keep the 0.13.0 version of this file or of its caller, so the first three parameters stay. */
+/** Returns undefined for an illustration without a portrait layout. */
 export async function renderPortrait(
-  _component: string,
   frame: IllustrationFrame,
   isNight: boolean,
-  viewBox?: IllustrationDefinition['portraitBox'],
+  viewBox: IllustrationDefinition['portraitBox'],
 ): Promise<string | undefined> {
   if (!viewBox) return undefined
 

@@ -109,7 +109,7 @@ async function renderIllustration(
       const { caption, altText, isPrinted, isStill } = step
       const wide = await renderFrame(step, isNight, isFullBleed)
       const portraitStep = { ...step, parts: portraitFrames[index]!.parts }
-      const portrait = await renderPortrait(component, portraitStep, isNight, portraitBox)
+      const portrait = await renderPortrait(portraitStep, isNight, portraitBox)
       return {
         frame: { wide, portrait },
         caption,

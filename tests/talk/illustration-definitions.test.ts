@@ -5,7 +5,6 @@ import { resolveProjectPath } from '#base/paths'
 import { findComponentFile } from '../../packages/cli/src/component-files.ts'
 import { readProps } from '../../packages/cli/src/deck/tags/read-props.ts'
 import { countClicks } from '../../packages/cli/src/illustration-files.ts'
-import { resolveReleasedImport } from '../../packages/cli/src/upgrade/resolve-released-import.ts'
 import { loadIllustrations } from '../../packages/kubernetes/src/reading-view/render-for-reading-view.ts'
 import { ILLUSTRATION_VIEWS } from './illustration-frames.ts'
 
@@ -31,13 +30,4 @@ it('makes a tag of a definition, unless a component has its name, and none of a 
 it('takes a view only if the definition has views', () => {
   expect(readProps(getTalkFile('etcd-keys'))).toContain('view')
   expect(readProps(getTalkFile('bare-metal'))).not.toContain('view')
-})
-
-it.each([
-  ['./FourWords.vue', 'components/Mine.vue', 'four-words'],
-  ['./FourWords.vue', 'components/illustrations/Mine.vue', 'four-words'],
-  ['../../components/illustrations/LandscapeLayers.vue', 'talk/article/mine.slide.md', 'landscape-layers'],
-  ['../../talk/components/illustrations/cncf-landscape.ts', 'components/illustrations/Mine.vue', 'landscape-layers'],
-])('resolves the released import %s in %s', (specifier, importer, name) => {
-  expect(resolveReleasedImport(specifier, resolveProjectPath(importer))).toBe(getTalkFile(name))
 })

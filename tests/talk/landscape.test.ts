@@ -45,7 +45,6 @@ describe('talk/article/landscape.json', () => {
       distribution: Distribution.length,
       installer: Installer.length,
     })
-    expect(landscape.categories).toHaveLength(LANDSCAPE.categoryCount)
     expect(landscape.maturity).toMatchObject(LANDSCAPE.maturity)
   })
 

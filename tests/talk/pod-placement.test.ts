@@ -8,7 +8,7 @@ import config from '../../deck.config.ts'
 import { loadScene } from '../../packages/kubernetes/src/scene-files/presenter-cues.ts'
 import { loadBlockFrames } from '../../packages/live/src/scene-block/load-scene-block.ts'
 import { playScene } from '../../packages/scenes/src/frames/play.ts'
-import { facts } from '../../talk/components/illustrations/same-door.ts'
+import { POD_B_IP } from '../../talk/components/illustrations/addresses.ts'
 import { STREET_NODES, STREET_STEPS } from '../../talk/components/street/steps.ts'
 import { getIllustrationFrames } from './illustration-frames.ts'
 
@@ -75,11 +75,8 @@ it('the street follows the story', () => {
   expect(filterStoryPods(placements)).toEqual(STORY)
 })
 
-it('the Service’s slide has the replacement on the only node with room', () => {
-  const subnets = [...facts.pods, facts.replacement].map(([pod, ip]) => `${pod} on node-${ip.split('.')[2]}`)
-
-  expect(subnets).toEqual([...STORY, 'D on node-2'])
-  expect(readPlacements(getIllustrationFrames('SameDoor', {}, 'en')![1]!, /^[ABC]$/)).toContain('D on B')
+it('pod B has an IP address of its node', () => {
+  expect(STORY).toContain(`B on node-${POD_B_IP.split('.')[2]}`)
 })
 
 // A scene block has its own cluster, whose nodes aren't full, so its pods must not pass for the story's.

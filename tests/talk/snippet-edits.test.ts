@@ -43,7 +43,6 @@ it('finds the pictures that still show a node as it was', () => {
   }
 
   expect(listPictures('cpu: 8, memory: 16Gi', 'cpu: 8, memory: 32Gi')).toEqual([])
-  expect(listPictures('requested:', 'used:')).toEqual([])
   expect(listPictures('node-1, cpu: 4', 'node-1, cpu: 6')).toEqual(['UsageOrRequests', 'preemption'])
   expect(listPictures('node-4', 'big-1')).toEqual(['preemption', 'first-visit'])
 })

@@ -9,7 +9,6 @@ import { createFromManifest, joinNode, kubectl, list, operate, pass } from '#clu
 import { listCaptionIds } from '#compiler/inputs'
 import { findTalkCaptions } from '../../packages/cli/src/slidev/borrow-captions.ts'
 import watch from '../../packages/components/src/watch/etcd-watch.ts'
-import { soft } from '../../packages/scenes/src/draw/shapes.ts'
 import { measureText } from '../../packages/scenes/src/draw/text-metrics.ts'
 import {
   createExampleCluster,
@@ -20,9 +19,9 @@ import {
 import { playScene } from '../../packages/scenes/src/frames/play.ts'
 import { getPodLetter } from '../../packages/scenes/src/frames/pod-letters.ts'
 import { addCaptions } from '../../packages/scenes/src/illustration/frame-parts.ts'
+import { CLUSTER_IP, POD_B_IP } from '../../talk/components/illustrations/addresses.ts'
 import { facts as checks } from '../../talk/components/illustrations/five-checks.ts'
 import { asks, chosen, jars, shop } from '../../talk/components/illustrations/node-jars/story.ts'
-import { facts as doors } from '../../talk/components/illustrations/same-door.ts'
 import { drawYourGoal } from '../../talk/components/illustrations/your-goal.ts'
 import { getCaptionedFrames, getIllustrationFrames, ILLUSTRATION_VIEWS } from './illustration-frames.ts'
 
@@ -150,15 +149,14 @@ it('checks: validation, defaults and resource version match the API server', () 
   expect((playScene(watch)[1]!.chart as WatchChart).revisions.at(-1)!.number).toBe(checks.number)
 })
 
-it('doors: pod IPs, the ClusterIP and the NodePort match the simulator', () => {
+it('addresses: B’s IP and the ClusterIP match the simulator', () => {
   const cluster = running({ serviceType: 'NodePort' })
   const pods = list<Pod>(cluster, 'pods').map(({ metadata, status }) => [
     getPodLetter(metadata.name!.split('-').at(-1)!),
     status!.podIP,
   ])
-  expect(pods.sort()).toEqual(doors.pods.map(pod => [...pod]))
-  expect(JSON.stringify(list(cluster, 'services'))).toContain(`"nodePort":${doors.port}`)
-  expect(JSON.stringify(list(cluster, 'services'))).toContain(`"clusterIP":"${doors.clusterIp}"`)
+  expect(pods).toContainEqual(['B', POD_B_IP])
+  expect(JSON.stringify(list(cluster, 'services'))).toContain(`"clusterIP":"${CLUSTER_IP}"`)
 })
 
 it.each([
@@ -173,7 +171,6 @@ it.each([
   ['ServiceAddress', ['ClusterIP', 'CoreDNS', 'label']],
   ['PodStartup', ['CRI', 'CNI', 'Pending', 'Ready']],
   ['EtcdKeys/members', ['quorum', 'snapshot']],
-  ['SameDoor', ['ClusterIP', 'NodePort', 'label selector']],
 ])('the printed pages of %s use the Kubernetes terms', (name, terms) => {
   const frames = illustrations[name]!('en')
   const printed = frames.some(({ isPrinted }) => isPrinted)
@@ -192,11 +189,6 @@ it.each([
 function listTexts({ parts }: IllustrationFrame) {
   return parts.flatMap(({ shapes }) => shapes.flat()).filter(shape => shape.is === 'text')
 }
-
-it('keeps C behind the Service, because later slides show it', () => {
-  const frames = illustrations.SameDoor!('en')
-  expect(frames.map(({ parts }) => parts.some(({ id }) => id === 'pod-C'))).toEqual([true, true, true])
-})
 
 it('prints the steps before and after the old shop is removed', () => {
   expect(illustrations['NodeJars/no-room']!('en').map(({ isPrinted }) => Boolean(isPrinted))).toEqual([
@@ -247,26 +239,6 @@ it('shows the offerings, then a managed one, then who runs each kind', () => {
   ])
 })
 
-const NODE_BOXES = ['API', 'kubelet', 'runtime', 'B', 'plugin', 'client', 'CoreDNS', 'kube-proxy', 'kernel rules']
-
-it('reveals each box of the worker node when the story reaches it', () => {
-  expect(listShownLabels('WorkerNode', NODE_BOXES)).toEqual([4, 5, 7, 9].map(count => NODE_BOXES.slice(0, count)))
-})
-
-it('dims the boxes of the worker node that the story has left', () => {
-  const dimmed = illustrations.WorkerNode!('en').map(frame => {
-    const greyLabels = listTexts(frame).flatMap(({ text, fill }) => (fill === soft ? [text] : []))
-    return NODE_BOXES.filter(label => greyLabels.includes(label))
-  })
-
-  expect(dimmed).toEqual([
-    [],
-    ['API', 'kubelet'],
-    ['API', 'kubelet', 'runtime', 'plugin'],
-    ['kubelet', 'runtime', 'plugin', 'CoreDNS'],
-  ])
-})
-
 it.each([
   ['en', /^These four /],
   ['fr', /^Tous les quatre /],
@@ -277,9 +249,9 @@ it.each([
   expect(parts.filter(({ id }) => id.startsWith('lines-'))).toHaveLength(4)
 })
 
-describe.each(['MarketCases', 'ThenAndNow/market'])('%s', name => {
+describe('MarketCases', () => {
   it.each(['en', 'fr'] as const)('gives the most common products as the author’s experience (%s)', language => {
-    const { caption, altText } = illustrations[name]!(language).at(-1)!
+    const { caption, altText } = illustrations.MarketCases!(language).at(-1)!
 
     for (const text of [caption, altText]) expect(text).toMatch(/Baconnier’s experience|expérience de Pierre Baconnier/)
   })
@@ -287,7 +259,7 @@ describe.each(['MarketCases', 'ThenAndNow/market'])('%s', name => {
   it('shows OVH’s offerings, then the distributions', () => {
     const labels = ['OpenStack', 'Platform9', 'OpenShift', 'bought CoreOS', 'Pivotal', 'Rancher']
 
-    expect(listShownLabels(name, labels)).toEqual([labels.slice(0, 2), labels])
+    expect(listShownLabels('MarketCases', labels)).toEqual([labels.slice(0, 2), labels])
   })
 })
 
@@ -300,8 +272,21 @@ it('shows the KCNA, then the two roles with a link to the course, then the CKS a
   expect(links).toEqual([[], [course], [course]])
 })
 
-it('keeps the five exams and the KCNA’s weights in the one step of the default view', () => {
-  const labels = ['KCNA', 'KCSA', 'CKAD', 'administrator', 'CKS', '44%', '28%']
+it.each([
+  ['EtcdKeys', 'members'],
+  ['ExamPaths', 'roles'],
+])('%s draws the same steps without its view', (component, view) => {
+  expect(getIllustrationFrames(component, {}, 'en')).toEqual(getIllustrationFrames(component, { view }, 'en'))
+})
 
-  expect(listShownLabels('ExamPaths', labels)).toEqual([labels])
+it.each([
+  [['One'], ['One', undefined, undefined]],
+  [
+    ['One', 'Two', 'Three', 'Four'],
+    ['One', 'Two', 'Three'],
+  ],
+])('keeps an illustration’s steps if the slide has the captions %j', (captions, shown) => {
+  const steps = addCaptions(getIllustrationFrames('EtcdKeys', {}, 'en')!, captions)
+
+  expect(steps.map(({ caption }) => caption)).toEqual(shown)
 })

@@ -24,7 +24,6 @@ it.each([
   ['<EtcdKeys view="members" />', 'FR', 'EtcdKeys/members', 'slides.fr.md'],
   ['<etcd-keys view="members" />', 'de', 'EtcdKeys/members', 'slides.md'],
   ['<Street view="morning" />', 'en', 'Street/morning', 'slides.md'],
-  ['<Landscape />', 'en', 'LandscapeLayers', 'slides.md'],
   ['<Diagram name="own-nodes" />', 'en', 'Diagram/own-nodes', 'slides.md'],
   ['<MarkedFile of="workshop.yaml" drawn />', 'en', 'MarkedFile', 'slides.md'],
 ])('%s borrows the talk’s captions (%s)', async (tag, language, key, deck) => {

@@ -8,7 +8,6 @@ import {
   createText,
   createTick,
   edge,
-  faint,
   getActorId,
   getColour,
   getHexagonPathData,
@@ -24,26 +23,17 @@ import { drawArrow, drawBold, drawLines, middle } from './shapes.ts'
 export { drawHeader } from '#kubernetes/drawing'
 export type { Point }
 
-/** `active` acts in this step, `upcoming` hasn't been introduced yet, and the story has left a `dimmed` one. */
-export type ComponentState = 'active' | 'idle' | 'upcoming' | 'dimmed' | 'failed'
+/** `active` acts in this step, and `upcoming` hasn't been introduced yet. */
+export type ComponentState = 'active' | 'idle' | 'upcoming' | 'failed'
 
 export const DASH = '7 5'
-
-/**
- * Returns a component's state at a step, given the steps at which it acts.
- * Copies of released illustrations import it.
- * @public
- */
-export function getStateAt(step: number, ...activeSteps: [number, ...number[]]): ComponentState {
-  return activeSteps.includes(step) ? 'active' : step > activeSteps[0] ? 'idle' : 'upcoming'
-}
 
 /** Draws a component's empty box. `colour` is for its contents. */
 export function drawBox(hue: Hue, { x, y, w, h }: Box, state: ComponentState): { shape: Shape; colour: string } {
   const shown = state === 'failed' ? 'failure' : hue
   const [fill, stroke, colour] =
-    state === 'upcoming' || state === 'dimmed'
-      ? [paper, state === 'dimmed' ? faint : edge, soft]
+    state === 'upcoming'
+      ? [paper, edge, soft]
       : state === 'active'
         ? [getColour(shown), getColour(shown), getColour(shown, 'on')]
         : [getColour(shown, 'soft'), getColour(shown), getColour(shown)]
@@ -95,19 +85,6 @@ export function drawRoute(points: readonly Point[], colour: string, { width = 3.
 
 export function drawWatch(...points: Point[]): Shape[] {
   return drawRoute(points, getColour('kube-apiserver'), { width: 4, dotted: true })
-}
-
-/** Draws a label on a rounded background, centred on a point. */
-export function drawPill(
-  [x, y]: Point,
-  text: string,
-  colours: { fill: string; text: string; stroke?: string },
-): Shape[] {
-  const width = round(measureText(text, 19, 650) + 24)
-  return [
-    createRect(x - width / 2, y - 15, width, 30, { r: 15, fill: colours.fill, stroke: colours.stroke, width: 2 }),
-    createText(x, y + 7, text, { ...middle, size: 19, weight: 650, fill: colours.text }),
-  ]
 }
 
 export function drawDisc([x, y]: Point, r: number, fill: string): Shape {

@@ -174,8 +174,8 @@ function drawBackup(t: MessageFormatter): IllustrationPart[] {
   ]
 }
 
-/** B's key and value, and then the backup that outlives etcd. The view `members` adds a failed member in between. */
-export function drawEtcdKeys(language: Language, isPortrait = false, view?: string): IllustrationFrame[] {
+/** B's key and value, a failed member, and the backup that outlives etcd. */
+export function drawEtcdKeys(language: Language, isPortrait = false): IllustrationFrame[] {
   const layout = isPortrait ? PORTRAIT_LAYOUT : LANDSCAPE_LAYOUT
   const t = getMessages('illustrations.etcd-keys', language)
   const client = createPart('client', drawClient(layout, t, false))
@@ -191,15 +191,14 @@ export function drawEtcdKeys(language: Language, isPortrait = false, view?: stri
     altText: t('backup-description'),
   }
 
-  return [
-    { parts: [client, drawStore(t)], altText: t('description') },
-    ...(view === 'members' ? [drawQuorumStep(client, t)] : []),
-    backupStep,
-  ].map(frame => ({ ...frame, isPrinted: true }))
+  return [{ parts: [client, drawStore(t)], altText: t('description') }, drawQuorumStep(client, t), backupStep].map(
+    frame => ({ ...frame, isPrinted: true }),
+  )
 }
 
 export default defineIllustration({
-  clicks: { default: 1, members: 2 },
+  // The view only names the captions.
+  clicks: { default: 2, members: 2 },
   portraitBox: [192, -116, 678, 504],
-  draw: (language, isPortrait, { view }) => drawEtcdKeys(language, isPortrait, view),
+  draw: drawEtcdKeys,
 })

@@ -13,27 +13,22 @@ import {
   soft,
   TERMINAL,
 } from '#kubernetes/drawing'
-import { drawDisc, drawPanel, drawTile, getSolidPaint, getTintedPaint } from './component-shapes.ts'
+import { drawDisc, drawPanel, getSolidPaint, getTintedPaint } from './component-shapes.ts'
 import { drawArrow, drawBold, drawCentredLines, drawLines, drawPerson } from './shapes.ts'
 
 const COURSE_URL = 'https://training.linuxfoundation.org/training/kubernetes-fundamentals/'
 const COMMAND = 'minikube start --nodes 3'
-
-/** The KCNA's two largest domains, in percent, from the CNCF's curriculum of November 2025. */
-const WEIGHTS = { fundamentals: 44, orchestration: 28 }
 
 /** An exam has the top left corner and the width of its box, and the suggested path that leads to it. */
 const LANDSCAPE_LAYOUT = {
   you: [58, 152] as Point,
   youLabel: [58, 230] as Point,
   about: [378, 122] as Point,
-  weights: [0, 8] as Point,
   command: { x: 0, y: 300, w: 530, h: 64 },
   exams: {
     KCNA: { x: 170, y: 112, w: 180, path: 'M112 152H164' },
     CKAD: { x: 650, y: 4, w: 216, path: 'M360 138C392 120 370 44 440 44H642' },
     CKA: { x: 650, y: 112, w: 216, path: 'M360 152H642' },
-    KCSA: { x: 160, y: 292, w: 200, path: 'M260 202V286M372 332H642' },
     CKS: { x: 650, y: 292, w: 216, path: '' },
   },
 }
@@ -41,13 +36,11 @@ const PORTRAIT_LAYOUT: typeof LANDSCAPE_LAYOUT = {
   you: [48, 46],
   youLabel: [170, 46],
   about: [0, 270],
-  weights: [200, 124],
   command: { x: 0, y: 612, w: 560, h: 72 },
   exams: {
     KCNA: { x: 2, y: 124, w: 180, path: 'M48 100V118' },
     CKAD: { x: 322, y: 230, w: 236, path: 'M24 214V270H314' },
     CKA: { x: 322, y: 340, w: 236, path: 'M24 214V380H314' },
-    KCSA: { x: 60, y: 510, w: 200, path: 'M24 214V550H54M272 550H314' },
     CKS: { x: 322, y: 510, w: 236, path: '' },
   },
 }
@@ -136,32 +129,11 @@ function drawCommand({ command }: Layout, t: MessageFormatter): IllustrationPart
   return createPart('command', shapes, { turn: 3 })
 }
 
-function drawWeights({ weights: [x, top] }: Layout, t: MessageFormatter): IllustrationPart {
-  const bars = Object.entries(WEIGHTS).map(([domain, weight], row) => {
-    const bar = { x, y: top + row * 42, w: weight * 2.8, h: 36 }
-    const label = createText(x + bar.w + 10, bar.y + 25, t(`domains.${domain}`), { size: 22, weight: 650 })
-
-    return [...drawTile(bar, t('percent', { weight })), label]
-  })
-
-  return createPart('weights', bars)
-}
-
-/** The path from the KCNA to each role's exam. By default it is one step, with the KCNA's weights and the KCSA. */
-export function drawExamPaths(
-  language: Language,
-  isPortrait = false,
-  { view }: { view?: string } = {},
-): IllustrationFrame[] {
+/** The path from the KCNA to each role's exam. */
+export function drawExamPaths(language: Language, isPortrait = false): IllustrationFrame[] {
   const layout = isPortrait ? PORTRAIT_LAYOUT : LANDSCAPE_LAYOUT
   const t = getMessages('illustrations.exam-paths', language)
   const drawStart = (isCurrent: boolean) => [drawYou(layout, t), ...drawExam('KCNA', layout, t, isCurrent)]
-
-  if (view !== 'roles') {
-    const security = [...drawExam('KCSA', layout, t, false), ...drawExam('CKS', layout, t, false)]
-    const parts = [...drawStart(true), drawWeights(layout, t), ...drawRoles(layout, t, false), ...security]
-    return [{ parts, altText: t('description') }]
-  }
 
   const { x, y, w } = layout.exams.KCNA
   const optional = drawCentredLines(x + w / 2, y + EXAM_HEIGHT + 17, t('optional'), { size: 21, fill: soft })
@@ -178,7 +150,8 @@ export function drawExamPaths(
 }
 
 export default defineIllustration({
-  clicks: { default: 0, roles: 2 },
+  // The view only names the captions.
+  clicks: { default: 2, roles: 2 },
   portraitBox: [-2, -2, 564, 688],
   draw: drawExamPaths,
 })

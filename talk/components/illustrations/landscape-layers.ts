@@ -25,7 +25,6 @@ import { drawBold, drawCentredLines } from './shapes.ts'
 
 /** The CNCF landscape of August 2026. A test checks it against talk/article/landscape.json. */
 export const LANDSCAPE = {
-  categoryCount: 15,
   maturity: { sandbox: 151, incubating: 38, graduated: 38 },
   /** The graduated projects that run in the talk's cluster. */
   projects: ['Kubernetes', 'etcd', 'containerd', 'CoreDNS'],
@@ -199,8 +198,7 @@ function drawProjects(context: FoundationContext): IllustrationFrame {
     ),
     createPath(cells.map(({ x, y, w, h }) => `M${x} ${y}h${w}v${h}H${x}z`).join(''), { fill: faint }),
   ])
-  // A released locale file has these numbers in its heading.
-  const source = t('heading', { shown: LANDSCAPE.categoryCount, all: LANDSCAPE.categoryCount })
+  const source = t('heading')
   const sourceStyle = { anchor: 'end', size: 20, fill: soft } as const
 
   const [tileX, tileY] = getTileCentre(frame)

@@ -6,9 +6,6 @@ import { drawNodeChoice } from './node-jars/draw-node-choice.ts'
 import { drawNodeQuestion } from './node-jars/draw-node-question.ts'
 import { drawRoomAtNight } from './node-jars/draw-room-at-night.ts'
 
-// Copies of the released `NodeJars.vue` import these.
-export { drawNodeChoice, drawNodeQuestion, drawNoRoom, drawRoomAtNight }
-
 const STORIES = { 'choice': drawNodeChoice, 'no-room': drawNoRoom, 'night': drawRoomAtNight }
 
 interface JarsProps {

@@ -9,11 +9,10 @@ import {
   getMessages,
   ink,
   raised,
-  red,
   soft,
   createText as write,
 } from '#kubernetes/drawing'
-import { drawMachine, drawPerson, drawPhone, drawPod, drawSleeper, middle } from './shapes.ts'
+import { drawMachine, drawPerson, drawPod, drawRingingPhone, drawSleeper, middle } from './shapes.ts'
 
 const half = 407
 const wide = 90
@@ -117,7 +116,7 @@ export function drawOrderOrGoal(language: Language, isPortrait = false): Illustr
         goal,
         ...drawMachines('order', [0, 0], [a, lostB, c, undefined], true),
         ...drawMachines('goal', [second, drop], [a, undefined, c, drawPod(0, 0, 34, '?', 'new')], true),
-        createPart('awake', [drawPerson(92, 248, 136), drawPhone(264, 274, 82, { colour: red, rings: true })], {
+        createPart('awake', [drawPerson(92, 248, 136), drawRingingPhone(264, 274, 82)], {
           turn: 1,
         }),
         createPart('asleep', [drawSleeper(second + 112, 328 + drop, 1.6)], { turn: 1 }),

@@ -28,6 +28,7 @@ import {
   showBetween,
   soft,
 } from '#kubernetes/drawing'
+import { POD_B_IP } from './addresses.ts'
 import {
   drawPanel,
   drawRoute,
@@ -37,7 +38,6 @@ import {
   getTintedPaint,
   PENDING_PAINT,
 } from './component-shapes.ts'
-import { facts } from './same-door.ts'
 import { drawArrow, drawBold, drawCentredLines, drawLines, drawMachine } from './shapes.ts'
 
 /** What is outside the node moves on a phone. `link` leads from the API server to the kubelet. */
@@ -142,7 +142,7 @@ function drawOutline(paint: Paint): Shape[] {
 }
 
 function drawAddress(paint: Paint): IllustrationPart {
-  const shapes = drawTile({ x: POD.x - 86, y: 232, w: 172, h: 42 }, facts.pods[1][1], paint, { size: 26, r: 21 })
+  const shapes = drawTile({ x: POD.x - 86, y: 232, w: 172, h: 42 }, POD_B_IP, paint, { size: 26, r: 21 })
   return createPart('address', shapes, { turn: 4 })
 }
 

@@ -5,6 +5,7 @@ import {
   createPath,
   createText,
   defineIllustration,
+  drawClue,
   drawStopwatch,
   getColour,
   getMessages,
@@ -12,7 +13,6 @@ import {
   ink,
   red,
 } from '#kubernetes/drawing'
-import { drawClue } from './clue.ts'
 import { drawPanel } from './component-shapes.ts'
 import { facts } from './five-checks.ts'
 import { drawIcon } from './icons.ts'

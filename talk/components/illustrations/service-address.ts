@@ -16,6 +16,7 @@ import {
   served,
   soft,
 } from '#kubernetes/drawing'
+import { CLUSTER_IP } from './addresses.ts'
 import {
   drawCommand,
   drawHexagon,
@@ -26,7 +27,6 @@ import {
   getSolidPaint,
   getTintedPaint,
 } from './component-shapes.ts'
-import { facts } from './same-door.ts'
 import { drawBold, drawCentredLines } from './shapes.ts'
 
 /** Examples: none of the story's pods has these addresses. */
@@ -133,7 +133,7 @@ function drawLookup({ client, t }: ServiceContext): Shape[] {
       ],
       ink,
     ),
-    createText(110, box.y + 57, facts.clusterIp, { size: 22, weight: 700 }),
+    createText(110, box.y + 57, CLUSTER_IP, { size: 22, weight: 700 }),
     ...[box.y + box.h + 2, client.y - 2].flatMap(y => drawRoute([halfway, [halfway[0], y]], edge)),
     createText(42, halfway[1] + 4, t('lookup'), { size: 20, fill: soft }),
   ]
@@ -155,7 +155,7 @@ function drawService(context: ServiceContext): IllustrationPart[] {
     createPart('service', [
       drawPanel(service, proxy),
       drawBold(x, service.y + 26, 'Service web', 30, proxy.text),
-      drawTile({ x: x - 135, y: service.y + 50, w: 270, h: 34 }, `ClusterIP ${facts.clusterIp}`, HIGHLIGHT, {
+      drawTile({ x: x - 135, y: service.y + 50, w: 270, h: 34 }, `ClusterIP ${CLUSTER_IP}`, HIGHLIGHT, {
         size: 21,
         r: 17,
       }),

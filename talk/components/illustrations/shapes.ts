@@ -5,7 +5,6 @@ import {
   createRect,
   createSymbol,
   createText,
-  edge,
   getColour,
   getHexagonPathData,
   ink,
@@ -17,8 +16,8 @@ import {
 
 /** Shapes that the illustrations share, in px of the slide canvas. */
 
-/** `coming`: scheduled but not running. `new`: just started. `gone`: an outline where a pod was. */
-export type PodState = 'runs' | 'new' | 'coming' | 'lost' | 'gone'
+/** `coming`: scheduled but not running. `new`: just started. */
+export type PodState = 'runs' | 'new' | 'coming' | 'lost'
 
 export const middle = { anchor: 'middle' } as const
 
@@ -31,7 +30,6 @@ const POD_STYLES: Record<PodState, { fill: string; stroke?: string; dash?: strin
   new: { fill: kubelet, on: getColour('kubelet', 'on') },
   coming: { fill: 'none', stroke: kubelet, dash: '6 5', on: kubelet },
   lost: { fill: getColour('failure', 'soft'), stroke: red, dash: '6 5', on: red },
-  gone: { fill: 'none', stroke: edge, dash: '5 5', on: soft },
 }
 
 /** Draws a pod as a hexagon with its letter. */
@@ -53,9 +51,9 @@ export function drawMachine(
   y: number,
   w: number,
   h: number,
-  { name, lost, stroke = ink, width = 4.5 }: { name?: string; lost?: boolean; stroke?: string; width?: number } = {},
+  { name, lost, width = 4.5 }: { name?: string; lost?: boolean; width?: number } = {},
 ): Shape[] {
-  const colour = lost ? red : stroke
+  const colour = lost ? red : ink
   return [
     createPath(`M${x} ${y}V${y + h}H${x + w}V${y}`, {
       stroke: colour,
@@ -92,48 +90,6 @@ export function drawArrow(
   ]
 }
 
-/**
- * Draws an API object with its name and one field, in the colour of the component that just wrote it.
- * Copies of released illustrations import it.
- * @public
- */
-export function drawCard(
-  x: number,
-  y: number,
-  w: number,
-  h: number,
-  head: string,
-  field?: string,
-  { by, size = 24 }: { by?: Hue; size?: number } = {},
-): Shape[] {
-  const half = round(h * 0.52)
-  return [
-    createRect(x, y, w, h, { r: 8, fill: paper, stroke: by ? getColour(by) : edge, width: by ? 3 : 1.5 }),
-    ...(by && field
-      ? [
-          createPath(`M${x} ${y + half}H${x + w}V${y + h - 8}a8 8 0 0 1 -8 8H${x + 8}a8 8 0 0 1 -8 -8z`, {
-            fill: getColour(by),
-          }),
-        ]
-      : []),
-    createText(x + w / 2, round(y + h * (field ? 0.38 : 0.5) + (field ? 0 : size * 0.36)), head, {
-      ...middle,
-      size,
-      weight: 700,
-    }),
-    ...(field
-      ? [
-          createText(x + w / 2, round(y + h * 0.85), field, {
-            ...middle,
-            size: round(size * 0.92),
-            weight: by ? 650 : 500,
-            fill: by ? getColour(by, 'on') : soft,
-          }),
-        ]
-      : []),
-  ]
-}
-
 /** `size` is the height in px. */
 export function drawPerson(x: number, y: number, size: number, colour = ink): Shape {
   return createSymbol('user', x, y, size, colour)
@@ -166,19 +122,15 @@ export function drawSleeper(x: number, y: number, scale = 1, colour = ink): Shap
 }
 
 /** `h` is the height in px. */
-export function drawPhone(x: number, y: number, h: number, { colour = ink, rings = false } = {}): Shape[] {
+export function drawRingingPhone(x: number, y: number, h: number): Shape[] {
   const scale = (part: number) => round(h * part)
+  const rightWave = `M${x + scale(0.76)} ${y}q${scale(0.22)} ${scale(0.5)} 0 ${h}`
+  const leftWave = `M${x - scale(0.2)} ${y}q${-scale(0.22)} ${scale(0.5)} 0 ${h}`
+
   return [
-    createRect(x, y, scale(0.56), h, { r: scale(0.1), fill: colour }),
+    createRect(x, y, scale(0.56), h, { r: scale(0.1), fill: red }),
     createRect(x + scale(0.07), y + scale(0.13), scale(0.42), scale(0.62), { r: 2, fill: paper }),
-    ...(rings
-      ? [
-          createPath(
-            `M${x + scale(0.76)} ${y}q${scale(0.22)} ${scale(0.5)} 0 ${h}M${x - scale(0.2)} ${y}q${-scale(0.22)} ${scale(0.5)} 0 ${h}`,
-            { stroke: colour, width: Math.max(3.5, scale(0.06)) },
-          ),
-        ]
-      : []),
+    createPath(rightWave + leftWave, { stroke: red, width: Math.max(3.5, scale(0.06)) }),
   ]
 }
 

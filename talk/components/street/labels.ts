@@ -5,8 +5,6 @@ interface StreetLabels {
   you: string
   /** The label of a closed window. */
   program: string
-  /** Only released copies of the picture draw this, above the pods. */
-  copies: string
   /** The components behind the seven windows, and what each did that night. */
   names: string[]
   actions: string[]
@@ -34,7 +32,6 @@ export function getStreetLabels(language: Language): StreetLabels {
   return {
     you: t('you'),
     program: t('program'),
-    copies: t('replicas'),
     names: ACTORS.map(actor => t(`actors.${actor}.name`)),
     actions: ACTORS.map(actor => t(`actors.${actor}.action`)),
   }

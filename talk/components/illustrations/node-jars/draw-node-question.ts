@@ -51,7 +51,7 @@ const toCpus = (quantity: number | string = 0) => toMilliValue(parseQuantity(qua
 
 function createCandidate(t: MessageFormatter, node: NodeInput, input: PodInput, pod: JarPod): Candidate {
   const cpu = toCpus(node.cpu)
-  const promised = toCpus((node.requested ?? node.used)?.cpu)
+  const promised = toCpus(node.requested?.cpu)
   const key = (findBlockingTaint(node, input) ?? findBlockingTaint(node, {}))?.split('/').at(-1)
   const failedFilter = findFailedFilter(node, input)
 
@@ -193,7 +193,7 @@ export function drawNodeQuestion(
     const trials = candidates.map(({ judged }, index) => drawTrial(question, judged, index))
     if (headroom < HEADROOM.max && [asked, ...trials].some(({ excess }) => excess > 0)) continue
 
-    if (view !== 'verdicts') return [{ parts: asked.parts }]
+    if (view !== 'verdicts') return [{ parts: asked.parts, caption: t('captions.question') }]
 
     const jars = candidates.map(candidate => drawWholeJar(candidate.asked, question.layout))
     return [

@@ -4,21 +4,21 @@ import { expect, it } from 'vitest'
 import { findTalkCaptions } from '../../packages/cli/src/slidev/borrow-captions.ts'
 import { readPdf } from '../../packages/cli/test/read-pdf.ts'
 import { isFullRun } from '../../packages/compiler/test/sweep.ts'
-import { createClone, FIXTURES, readText, runNode } from '../talk/create-clone.ts'
+import { createClone, runNode } from './create-clone.ts'
 
 const SLIDES = { mine: { component: 'Mine' }, nodes: { component: 'NodeJars', props: { tells: 'question' } } }
 const DECKS = [{ article: 'mine.md', language: 'en', output: 'decks/mine.md', slides: SLIDES }]
 
 const FILES = {
-  'components/Mine.vue': "<script setup>import Words from './FourWords.vue'</script><template><Words /></template>",
+  'components/Mine.vue':
+    "<script setup>import Loop from './illustrations/ControlLoop.vue'</script><template><Loop /></template>",
   'deck.config.ts': `export default ${JSON.stringify({ decks: DECKS })}`,
   'mine.md': '# Title\n\n## Mine\n\nText.\n\n## Nodes\n\nText.\n',
-  'snippets/nodes.yaml': readText(FIXTURES, '8beba6ae/nodes.yaml'),
 }
 
-// Starting Slidev is slow, so the sample relies on the export in edited-deck.integration.test.ts, which has both.
+// Starting Slidev is slow.
 it.runIf(isFullRun)(
-  'exports a clone of 8beba6ae with a wrapped illustration and Node manifests (needs npm run test:full)',
+  'exports a component that wraps an illustration, with the talk’s captions (needs npm run test:full)',
   { timeout: 600_000 },
   async () => {
     const clone = createClone()
@@ -28,7 +28,7 @@ it.runIf(isFullRun)(
     expect(status, stderr).toBe(0)
 
     const { pages } = await readPdf(readFileSync(join(clone, 'out/mine.en.pdf')))
-    expect(pages.join(' ')).toContain(findTalkCaptions('FourWords', {}, 'en')!.at(-1))
+    expect(pages.join(' ')).toContain(findTalkCaptions('ControlLoop', {}, 'en')!.at(-1))
     expect(pages.join(' ')).toContain('gpu-1')
   },
 )

@@ -1,9 +1,0 @@
-<script setup lang="ts">
-import LandscapeLayers from '../../talk/components/illustrations/landscape-layers.ts'
-
-/** Deprecated alias of LandscapeLayers. */
-</script>
-
-<template>
-  <LandscapeLayers />
-</template>

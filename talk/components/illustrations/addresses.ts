@@ -1,0 +1,3 @@
+/** The addresses that the simulator gives pod B and the example's Service. */
+export const POD_B_IP = '10.244.2.2'
+export const CLUSTER_IP = '10.96.142.207'

@@ -5,11 +5,7 @@ export {
   listCatalogFiles,
   listLanguages,
   LOCALE_FOLDERS,
-  readDefaultCues,
   readMessages,
   readNamespace,
   readPresenter,
-  readTranslatedMessages,
-  RETIRED_MESSAGES_FILE,
 } from './src/locales/read.ts'
-export { findRewordedRetiredMessages, hashWording } from './src/locales/retired-messages.ts'

@@ -5,8 +5,6 @@ import { UserError } from '#base/errors'
 import { parseMessage } from './parse-message.ts'
 import { listLanguages, readNamespace } from './read.ts'
 
-export { withFallback } from './fallback.ts'
-
 /** Plain text, or the parsed form of an ICU message with parameters. */
 export type CompiledMessage = string | ReturnType<IntlMessageFormat['getAst']>
 

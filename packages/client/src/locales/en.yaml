@@ -605,8 +605,7 @@ scene:
     ready: '{count, number} ready'
     ready-of: '{ready, number} of {wanted, number} ready'
 
-# The page on which the article is read, and its hand-out.
-# A talk's catalogue from 0.8.0 or earlier lacks these.
+# More captions are in talk/locales/.
 scenes:
   scheduler-decision:
     captions:

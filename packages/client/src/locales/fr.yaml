@@ -599,8 +599,7 @@ scene:
     ready: '{count, plural, one {# prêt} other {# prêts}}'
     ready-of: '{ready, number} sur {wanted, number} {wanted, plural, one {prêt} other {prêts}}'
 
-# The page on which the article is read, and its hand-out.
-# A talk's catalogue from 0.8.0 or earlier lacks these.
+# More captions are in talk/locales/.
 scenes:
   scheduler-decision:
     captions:

@@ -1,7 +1,7 @@
 import type { Formats, Formatters } from 'intl-messageformat'
 import type { Language } from './translate.ts'
 import { formatToParts } from 'intl-messageformat'
-import { getCatalog, languages, withFallback } from './catalogs.ts'
+import { getCatalog, languages } from './catalogs.ts'
 
 export { languages }
 
@@ -44,5 +44,5 @@ export function getMessages(namespace: string, tag: string): MessageFormatter {
           .map(part => part.value)
           .join('')
   }
-  return Object.assign(withFallback(format, has), { has })
+  return Object.assign(format, { has })
 }

@@ -1,6 +1,5 @@
 import { UserError } from '#base/errors'
 import { insertNonBreakingSpaces } from '#compiler/typography'
-import { withFallback } from './fallback.ts'
 import { parseMessage } from './parse-message.ts'
 
 /** The name of a catalogue file without its extension, such as `fr`. */
@@ -30,11 +29,6 @@ export type Translate = (text: string | MessageDescriptor) => string
  * @param messages the language's catalogue
  */
 export function createTranslator(language: Language, messages: Messages): Translate {
-  const formatKey = withFallback(
-    (key, values: MessageValues = {}) => formatMessage({ key }, values),
-    key => findMessage(messages, key) !== undefined,
-  )
-
   const translate: Translate = text => {
     if (typeof text === 'string') return text
 
@@ -42,7 +36,7 @@ export function createTranslator(language: Language, messages: Messages): Transl
     const values = Object.fromEntries(
       params.map(([name, value]) => [name, typeof value === 'number' ? value : translate(value)]),
     )
-    return insertNonBreakingSpaces(text.messages ? formatMessage(text, values) : formatKey(text.key, values), language)
+    return insertNonBreakingSpaces(formatMessage(text, values), language)
   }
 
   function formatMessage({ key, messages: own }: MessageDescriptor, values: MessageValues): string {

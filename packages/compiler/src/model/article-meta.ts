@@ -71,14 +71,12 @@ export interface ArticleMeta {
 /** Front matter that a course gives its lessons. */
 export type ArticleDefaults = Partial<Pick<ArticleMeta, 'authors' | 'footer' | 'look' | 'site'>>
 
-/** What `extends:`, `hide:` and `show:` ask for. */
+/** What `extends:` and `hide:` ask for. */
 export interface Extends {
   name: string
   line: number
   /** The IDs of the sections to leave out. */
   hide: { id: string; line: number }[]
-  /** The IDs of the sections to keep, although a hidden one once contained them. */
-  show: Extends['hide']
 }
 
 /** A tool whose decks Podium reads as articles. */

@@ -93,17 +93,6 @@ export interface BaseArticle {
   file: string
   /** Loads the files that it includes. */
   findText?: TextLookup
-  /** By ID, the sections that it once contained. Hiding it hides them too. */
-  formerSections?: Record<string, string[]>
-  /** By the ID of a section that has left the main talk. */
-  formerPlaces?: Record<string, FormerPlace>
-}
-
-/** The section that one followed or preceded. It returns there if `hide` has any ID of `ifHidden`. */
-export interface FormerPlace {
-  after?: string
-  before?: string
-  ifHidden: string[]
 }
 
 /** A rendered diagram, or one part of it. */

@@ -100,12 +100,8 @@ export const DIAGNOSTIC_CODES = {
   'script-clicks': 'The `[click]` markers of a script don’t match its slide’s clicks',
   'script-not-enabled':
     'A `script:` comment stays private, because it is misspelled or the front matter lacks `script: true`',
-  'section-moved':
-    'A section has moved to another chapter, but keeps its former place, because `hide:` or `slide: after` depends on it',
-  'section-renamed': 'An ID in `hide:` or `slide: after` is that of a slide which the talk has since replaced',
   'slide-dropped': '`--minutes` removes a slide, and keeps its text for presenter mode and readers',
-  'subsections-hidden':
-    'A `slide: hide` also hides subsections, or an ID in `hide:` also hides sections that it had in an earlier release',
+  'subsections-hidden': 'A `slide: hide` also hides subsections',
   'template-tag-omitted': 'A site generator’s tag is left out',
   'text-around-outline': 'Outline: the file also has a chat model’s remarks or code fence',
   'text-shortened': 'Text is cut on the slide, and complete in presenter mode and the reading view',

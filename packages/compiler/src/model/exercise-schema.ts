@@ -223,3 +223,10 @@ export function localizeExercises({ parts, tasks }: ExerciseFile, language: stri
     })
   })
 }
+
+const RE_EXERCISE_FIELD = /(?:^|[{,])[ \t]*["']?(?:goal|solved|solution)["']?[ \t]*:/m
+
+/** Whether a code block's text is meant as an exercise, in any of YAML's styles. */
+export function hasExerciseField(text: string): boolean {
+  return RE_EXERCISE_FIELD.test(text)
+}

@@ -34,7 +34,7 @@ function readComment(html: string, from: number): HtmlComment | undefined {
 }
 
 /** Lists the closed comments. */
-function listHtmlComments(html: string): HtmlComment[] {
+export function listHtmlComments(html: string): HtmlComment[] {
   const comments: HtmlComment[] = []
   for (let comment = readComment(html, 0); comment; comment = readComment(html, comment.end)) comments.push(comment)
   return comments

@@ -17,6 +17,7 @@ import { maskFormulas } from './markdown/extract-formulas.ts'
 import { parseMarkdown } from './markdown/parse.ts'
 import { unwrapIndentedFences } from './markdown/unwrap-indented-fences.ts'
 import { normalizeMarkerSpaces } from './normalize-source.ts'
+import { assertNoLeaks } from './privacy/assert-no-leaks.ts'
 import { classifySource, restoreCommentLines } from './privacy/classify.ts'
 import { collectHiddenIds } from './privacy/collect-hidden-ids.ts'
 import { collectHiddenMacros } from './privacy/collect-hidden-macros.ts'
@@ -69,6 +70,7 @@ const TREE_PASSES: TreePass[] = [
   markSolutions,
   markSummaries,
   markLessonDivs,
+  assertNoLeaks,
   // Last, so that a note doesn't separate a table from its caption.
   insertSpeakerNotes,
 ]

@@ -1,17 +1,23 @@
 import type { Directive } from '../../model/directive.ts'
 import { closestMatch } from 'leven'
-import { DIRECTIVE_ALIASES, DIRECTIVES } from './definitions.ts'
+import { DIRECTIVES } from './definitions.ts'
 
 /** Each problem includes a suggested fix. */
 export interface ParsedDirective {
   directive: Directive
   problems: string[]
+  /** Set if the comment is meant to keep text private, and can't be relied on for that. */
+  error?: string
 }
 
 const DIRECTIVE_NAMES = [...DIRECTIVES.keys()]
 const RE_NAME = /^[\s,]*([a-z][\w-]*)[ \t]*[:=]?[ \t]*/i
 const RE_REST = /[^\s,][^\n,]*/
 const RE_RANGE_END = /^hide\s+(?:end|stop)$/i
+/** The nested items of `captions` are private too. */
+const RE_PRIVACY_DIRECTIVE = /(?<![a-z])(?:hide|skip)(?![a-z])|[,\n]\s*captions\b/i
+const HIDDEN_SLIDE =
+  '"this" can\'t be used with hide. Remove this comment, and put the text between <!-- slide: hide start --> and <!-- slide: hide end -->'
 
 /**
  * Parses the text after `slide:` in a comment: directives and their values, separated by commas or line breaks.
@@ -20,17 +26,22 @@ const RE_RANGE_END = /^hide\s+(?:end|stop)$/i
 export function parseDirective(text: string): ParsedDirective {
   const directive: Directive = { config: {} }
   const problems: string[] = []
+  const names = new Set<string>()
+  let error: string | undefined
   let rest = text.trim()
   if (RE_RANGE_END.test(rest)) directive.isRangeEnd = true
   if (rest === '') problems.push(`missing directive. Valid directives: ${DIRECTIVE_NAMES.join(', ')}`)
   while (rest !== '') {
     const match = RE_NAME.exec(rest)
     const name = match?.[1]?.toLowerCase() ?? ''
-    const definition = DIRECTIVES.get(DIRECTIVE_ALIASES.get(name) ?? name)
+    const definition = DIRECTIVES.get(name)
     if (!match || !definition) {
-      problems.push(describeUnknownDirective(match?.[1] ?? RE_REST.exec(rest)?.[0] ?? rest))
+      const problem = describeUnknownDirective(match?.[1] ?? RE_REST.exec(rest)?.[0] ?? rest)
+      problems.push(problem)
+      if (names.has('hide') || names.has('skip') || RE_PRIVACY_DIRECTIVE.test(rest)) error = problem
       break
     }
+    names.add(name)
     const { length, problem, apply } = definition.parse(rest.slice(match[0].length))
     if (name === 'input') {
       const start = text.trimEnd().length - rest.length + match[0].length
@@ -45,7 +56,9 @@ export function parseDirective(text: string): ParsedDirective {
   }
   if (directive.config.input !== undefined && directive.config.scene === undefined)
     problems.push('input needs a scene. Add scene NAME before it')
-  return { directive, problems }
+  if (names.has('this') && names.has('hide')) error = HIDDEN_SLIDE
+
+  return { directive, problems, error }
 }
 
 function describeUnknownDirective(name: string): string {

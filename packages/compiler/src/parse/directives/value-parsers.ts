@@ -12,10 +12,9 @@ export function parseFlag(text: string): ParsedValue<true> {
   return { value: true, length: /^true\b/.exec(text)?.[0].length ?? 0 }
 }
 
-/** A flag that `only` may follow. The value is whether it does. */
-export function parseOnly(text: string): ParsedValue<boolean> {
-  const [word = ''] = /^(?:only|true)\b/.exec(text) ?? []
-  return { value: word === 'only', length: word.length }
+/** A flag that `only` may follow, which changes nothing: the text must stay hidden either way. */
+export function parseHideFlag(text: string): ParsedValue<true> {
+  return /^only\b/.test(text) ? { value: true, length: 'only'.length } : parseFlag(text)
 }
 
 /** A flag that `for ID` may follow. The value is that ID. */

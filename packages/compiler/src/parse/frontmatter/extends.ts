@@ -19,14 +19,12 @@ export function listHideNames(hide: unknown): string[] {
     .filter(name => name !== '' && !MKDOCS_PARTS.has(name))
 }
 
-function readIds(fields: FrontmatterFields, key: 'hide' | 'show'): Extends['hide'] {
-  const first = findKeyLine(fields, key)
+function readHiddenIds(fields: FrontmatterFields): Extends['hide'] {
+  const first = findKeyLine(fields, 'hide')
   const lines = fields.fence.raw.split('\n').slice(first - fields.fence.firstLine)
   const findLine = (id: string) => lines.findIndex(text => text.split(/[^\w-]+/).includes(id))
 
-  const value = fields.data[key]
-  // `show: true` is a site generator's key.
-  return [key === 'show' && typeof value === 'boolean' ? [] : (value ?? [])]
+  return [fields.data.hide ?? []]
     .flat()
     .flatMap(item => (typeof item === 'string' ? item.split(/[\s,]+/) : JSON.stringify(item)))
     .map(extractId)
@@ -34,7 +32,7 @@ function readIds(fields: FrontmatterFields, key: 'hide' | 'show'): Extends['hide
     .map(id => ({ id, line: first + Math.max(0, findLine(id)) }))
 }
 
-/** Reads `extends:`, `hide:` and `show:`. A value that is nearly the name of a base article yields `misspeltExtends`. */
+/** Reads `extends:` and `hide:`. A value that is nearly the name of a base article yields `misspeltExtends`. */
 export function readExtends(fields: FrontmatterFields): Pick<ArticleMeta, 'extends' | 'misspeltExtends'> {
   const { extends: value } = fields.data
   if (typeof value !== 'string') return {}
@@ -47,5 +45,5 @@ export function readExtends(fields: FrontmatterFields): Pick<ArticleMeta, 'exten
     return closest ? { misspeltExtends: { line, message } } : {}
   }
 
-  return { extends: { name, line, hide: readIds(fields, 'hide'), show: readIds(fields, 'show') } }
+  return { extends: { name, line, hide: readHiddenIds(fields) } }
 }

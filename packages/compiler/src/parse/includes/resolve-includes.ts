@@ -1,7 +1,6 @@
 import type { Code, Nodes, RootContent, Text } from 'mdast'
 import type { IncludeOrigin } from '../../model/mdast.ts'
 import type { BodyContext } from '../context.ts'
-import type { PublicLinesReader } from '../privacy/public-lines.ts'
 import type { RegionLine } from './extract-region.ts'
 import type { Include } from './parse-include.ts'
 import type { FileLines } from './read-file-lines.ts'
@@ -34,7 +33,7 @@ const MAX_INLINE = 80
 const MAX_INCLUDE_DEPTH = 3
 
 interface IncludeContext extends BodyContext {
-  readCachedLines: PublicLinesReader
+  readCachedLines: (source: string, inclusion: Include) => string[]
 }
 
 /** Replaces include placeholders: Markdown files with their blocks, other files with a code block. */
@@ -178,7 +177,8 @@ function loadLines(inclusion: Include, context: IncludeContext, isInline = false
   const isPartOfMarkdown = isPart && RE_MARKDOWN.test(address)
   // Alone, a top heading would count as the title, whose `slide: hide` doesn't reach the sections below it.
   const whole = inclusion.fragment ? `${source}\n\n# End` : source
-  const exposed = new Set(isPartOfMarkdown ? findExposedLines(whole, lines, context.readCachedLines) : [])
+  const readLines = (markdown: string) => context.readCachedLines(markdown, inclusion)
+  const exposed = new Set(isPartOfMarkdown ? findExposedLines(whole, lines, readLines) : [])
   if (exposed.size > 0) {
     const fix = 'To publish it, move it out of the hidden text or note'
     reportTag(inclusion, `leaves out text that is private in ${address}. ${fix}`, 'private-reference', context)
@@ -193,12 +193,17 @@ function reportMissing(inclusion: Include, problem: string, context: BodyContext
 }
 
 /** Reads each file once, however many of its parts a body includes. */
-function createPublicLinesReader(context: BodyContext): PublicLinesReader {
+function createPublicLinesReader(context: BodyContext): IncludeContext['readCachedLines'] {
   const results = new Map<string, string[]>()
 
-  return source => {
-    const lines =
-      results.get(source) ?? context.readPublicLines(normalizeSource(source), { ...context, tool: undefined })
+  return (source, { address, line: includeLine }) => {
+    const fileContext = {
+      ...context,
+      tool: undefined,
+      bodyLine: toArticleLine(includeLine, context),
+      describeLine: (line: number) => `${address}:${line + 1}`,
+    }
+    const lines = results.get(source) ?? context.readPublicLines(normalizeSource(source), fileContext)
     results.set(source, lines)
     return lines
   }

@@ -14,7 +14,7 @@ const RE_LOOSE_DIRECTIVE = new RegExp(
   String.raw`<!-{2,}${SPACES}slides?${SPACES}(?::${SPACES})?(hide|hidden|skip)(?: this)?\.?${SPACES}-{2,}>`,
   'gi',
 )
-/** This form is valid, and selects one slide. */
+/** `this` is a directive here, so the comment must reach the parser, which rejects it. */
 const RE_HIDE_THIS = /slide:\s*hide this/
 const RE_LOOSE_RANGE_MARKER = /<!-{2,}\s*slides?\s*(?::\s*)?hide\s+(start|end)\.?\s*-{2,}>/gi
 /** A note's text, up to the last `-->` that ends a line before the next comment or blank line. */

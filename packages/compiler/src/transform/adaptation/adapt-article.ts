@@ -7,19 +7,17 @@ import type { Article } from '../../model/article.ts'
 import type { BaseArticle } from '../../model/compile-options.ts'
 import type { DeckEntry } from '../../model/deck-config.ts'
 import type { Illustration } from '../../model/illustration-types.ts'
-import type { SectionFinder } from './hide-sections.ts'
 import type { NamedPart, Part } from './split-into-parts.ts'
 import GithubSlugger from 'github-slugger'
-import { closestMatch } from 'leven'
 import { createUniqueSlug, getSlugText, parseHeading } from '../../model/headings.ts'
 import { getIllustrationKey } from '../../model/illustration-types.ts'
 import { createText, getStartLine } from '../../model/nodes.ts'
 import { rewriteTree } from '../../model/tree.ts'
 import { readArticle } from '../../parse/read-article.ts'
 import { normalizeArticle } from '../normalize-article.ts'
+import { describeUnknownSection, findSection } from './find-section.ts'
 import { hideSections } from './hide-sections.ts'
-import { reportFormerPlaces, restoreFormerPlaces } from './restore-former-places.ts'
-import { findSubtreeEnd, joinParts, splitIntoParts } from './split-into-parts.ts'
+import { findSubtreeEnd, isClosing, joinParts, splitIntoParts } from './split-into-parts.ts'
 
 interface AdaptOptions {
   base?: BaseArticle
@@ -36,8 +34,6 @@ export interface AdaptedArticle {
 /** A caller that compiles on every save passes the same object, for one language. */
 const normalizedBases = new WeakMap<BaseArticle, Article>()
 
-const isClosing = ({ directives }: Part) => directives.some(({ end }) => end)
-
 /** Splits an article into the part before the first heading, and its sections. */
 function readParts(article: Article): [preamble: Part, sections: NamedPart[]] {
   const slugger = new GithubSlugger()
@@ -48,23 +44,6 @@ function readParts(article: Article): [preamble: Part, sections: NamedPart[]] {
     return { ...part, id: createUniqueSlug(slugger, getSlugText(part.heading!), id), hadChildren }
   })
   return [preamble!, sections]
-}
-
-/** Returns a function that finds the section of an ID from a URL, and warns if there is none. */
-function createSectionFinder(parts: NamedPart[], moved: Record<string, string>, { report }: Article): SectionFinder {
-  const find = (id?: string) => parts.find(part => (id === 'end' ? isClosing(part) : part.id === id))
-  return (id, line, key) => {
-    const current = find(id)
-    const renamed = current || !Object.hasOwn(moved, id) ? undefined : find(moved[id]?.split('?')[0])
-    if (renamed)
-      report.notify(line, `${key} ${id} is now part of ${renamed.id}, which is used instead`, 'section-renamed')
-    if (current ?? renamed) return current ?? renamed
-    const ids = parts.map(part => part.id)
-    const closest = closestMatch(id, ids, { maxDistance: Math.ceil(id.length / 3) })
-    const fix = closest ? `Did you mean "${closest}"?` : "Use the ID in the slide's URL"
-    report.warn(line, `${key} no section has the ID "${id}". ${fix}`, 'unknown-section')
-    return undefined
-  }
 }
 
 /** Gives a new ID to each section whose ID the base article uses, so that it doesn't take over that slide's options. */
@@ -88,14 +67,17 @@ function renameDuplicates(sections: NamedPart[], taken: Set<string>): Map<string
 }
 
 /** Inserts each section after the one that it names, or else after the previous one, or before the closing slide. */
-function insertSections(parts: NamedPart[], sections: NamedPart[], findSection: SectionFinder): void {
+function insertSections(parts: NamedPart[], sections: NamedPart[], { report }: Article): void {
   /** The last section inserted after each anchor. */
   const latest = new Map<NamedPart | 'cover', NamedPart>()
   let group: { anchor?: NamedPart | 'cover'; sourceDepth: number; depth: number; last?: NamedPart } | undefined
   let at = 0
   for (const section of sections) {
     const { after, line = 0 } = section.directives.findLast(({ after }) => after !== undefined) ?? {}
-    const target = after === undefined || after === 'cover' ? after : findSection(after, line, 'slide: after:')
+    const target = after === undefined || after === 'cover' ? after : findSection(after, parts)
+    if (after !== undefined && !target)
+      report.warn(line, `slide: after: ${describeUnknownSection(after, parts)}`, 'unknown-section')
+
     if (target) {
       // A section of a hidden chapter has no place of its own any more.
       const encloses = (part: NamedPart, i: number) =>
@@ -177,17 +159,13 @@ export function adaptArticle(own: Article, language: string, { base, deckConfig 
   const title = extractTitle(preamble, sections)
   reportUnusedPlacements([preamble], own, 'Move it below the heading of the section to insert')
 
-  const moved = (deckConfig?.headmatter?.moved ?? {}) as Record<string, string>
-  const findSection = createSectionFinder(parts, moved, own)
   const closing = parts.find(isClosing)
   const hasOwnClosing = sections.some(isClosing)
-  const restored = restoreFormerPlaces(parts, own, base)
-  hideSections(parts, findSection, own, base)
-  reportFormerPlaces(restored, own)
+  hideSections(parts, own)
   if (closing && hasOwnClosing) closing.isHidden = true
   const taken = new Set(['cover', 'end', ...parts.flatMap(({ id, isHidden }) => (isHidden ? [] : id))])
   const renamed = renameDuplicates([...title, ...sections], taken)
-  insertSections(parts, sections, findSection)
+  insertSections(parts, sections, own)
   hideEmptyGroups(parts)
 
   const hiddenIds = new Set(parts.flatMap(part => (part.isHidden && part.article === inherited ? part.id : [])))
@@ -209,6 +187,7 @@ export function adaptArticle(own: Article, language: string, { base, deckConfig 
     description: own.meta.description ?? inherited.meta.description,
     subtitle: own.meta.subtitle ?? inherited.meta.subtitle,
   }
+  const moved = (deckConfig?.headmatter?.moved ?? {}) as Record<string, string>
   const filter = <T>(table: Record<string, T>, isKept: (key: string, value: T) => boolean) =>
     Object.fromEntries(Object.entries(table).filter(([key, value]) => isKept(key, value)))
   return {

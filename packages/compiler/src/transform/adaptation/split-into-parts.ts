@@ -153,3 +153,7 @@ export function listSubtree(section: NamedPart, parts: NamedPart[]): NamedPart[]
   const index = parts.indexOf(section)
   return parts.slice(index, findSubtreeEnd(parts, index))
 }
+
+export function isClosing({ directives }: Part): boolean {
+  return directives.some(({ end }) => end)
+}

@@ -3,13 +3,13 @@ import type { Article } from '../../model/article.ts'
 import type { PositionedDirective } from '../../model/directive.ts'
 import type { Exercise } from '../../model/exercise-schema.ts'
 import GithubSlugger from 'github-slugger'
-import { ExerciseError, parseExercise } from '../../model/exercise-schema.ts'
+import { ExerciseError, hasExerciseField, parseExercise } from '../../model/exercise-schema.ts'
 import { repeatHeading } from '../../model/headings.ts'
 import { getStartLine, setPosition } from '../../model/nodes.ts'
 import { parseMarkdown } from '../../parse/markdown/parse.ts'
 import { addDirectives, hasEndBetween } from './add-directives.ts'
 
-/** A `task` code block, with the parsed exercise or its problem. */
+/** An `exercise` code block, with the parsed exercise or its problem. */
 export interface ExerciseBlock {
   node: Code
   /** The file line of the block, or of the problem. */
@@ -18,13 +18,9 @@ export interface ExerciseBlock {
   problem?: string
 }
 
-/** `task` is the released name. Articles also use `exercise` for other code, so that name needs one of our fields. */
+/** Articles also use `exercise` for other code, so the block needs one of our fields. */
 function isExerciseBlock(node: RootContent): node is Code {
-  if (node.type !== 'code') return false
-  const lang = node.lang ?? ''
-  return (
-    /^(?:task|\{\.?task\})$/i.test(lang) || (/^exercise$/i.test(lang) && /^(?:goal|solved|solution):/m.test(node.value))
-  )
+  return node.type === 'code' && /^exercise$/i.test(node.lang ?? '') && hasExerciseField(node.value)
 }
 
 /** Finds an article's exercises. Each gets a unique URL id from its `id`, title or goal. */

@@ -53,7 +53,6 @@ describe.each(Object.entries(FORMATS))('%s', (path, create) => {
     for (const find of [findInCli, findInEditor]) {
       const image = find(path) as FoundImage
       expect(image).toMatchObject({ ...size, url: (findInCli(path) as FoundImage).url })
-      expect(image.storedSize ?? image).toMatchObject({ width: 24, height: 16 })
       expect(find(`${path}#xywh=percent:0,0,100,50`)).toMatchObject({ ...size, height: size.height / 2 })
     }
   })

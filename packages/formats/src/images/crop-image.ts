@@ -1,7 +1,6 @@
 import type { FoundImage } from '#compiler'
 import { parseRegion } from '#compiler/photos'
 import { readLatin1 } from './bytes.ts'
-import { isJpeg } from './strip-jpeg.ts'
 
 const SUBTYPES: Record<string, string> = { jpg: 'jpeg', svg: 'svg+xml' }
 
@@ -17,7 +16,7 @@ export function cropImage(
   url: string,
   bytes: Uint8Array,
   image: FoundImage,
-): ({ svg: string } & Pick<FoundImage, 'width' | 'height' | 'storedSize'>) | undefined {
+): ({ svg: string } & Pick<FoundImage, 'width' | 'height'>) | undefined {
   const [, extension] = /\.(png|jpe?g|gif|svg|webp|avif)$/.exec(image.url) ?? []
   const region = parseRegion(url, image)
   if (!region || !extension) return undefined
@@ -30,7 +29,5 @@ export function cropImage(
     `<svg width="${width}" height="${height}">` +
     `<image x="${-x}" y="${-y}" width="${image.width}" height="${image.height}" href="${href}"/></svg></svg>`
 
-  // 0.9.0 applied only a JPEG's orientation before it cropped.
-  const stored = isJpeg(bytes) ? undefined : image.storedSize
-  return { svg, width, height, storedSize: stored && (parseRegion(url, stored) ?? stored) }
+  return { svg, width, height }
 }

@@ -35,16 +35,17 @@ function isTransposed(bytes: Uint8Array): boolean {
 }
 
 /** @throws {Error} if the bytes aren't an image */
-export function readDisplaySize(bytes: Uint8Array): Pick<FoundImage, 'width' | 'height' | 'storedSize'> {
+export function readDisplaySize(bytes: Uint8Array): Pick<FoundImage, 'width' | 'height'> {
   const { width, height } = imageSize(bytes)
-  return isTransposed(bytes) ? { width: height, height: width, storedSize: { width, height } } : { width, height }
+  return isTransposed(bytes) ? { width: height, height: width } : { width, height }
 }
 
 /** Chromium ignores a WebP's orientation, so this returns an SVG that applies it. Undefined for any other image. */
 export function wrapOrientedWebp(bytes: Uint8Array): Uint8Array | undefined {
   if (!isWebp(bytes) || !hasExifOrientation(bytes)) return undefined
 
-  const { width, height, storedSize: stored = { width, height } } = readDisplaySize(bytes)
+  const stored = imageSize(bytes)
+  const { width, height } = readDisplaySize(bytes)
   const matrix = `${MATRICES[readWebpOrientation(bytes) - 1]} ${width / 2} ${height / 2}`
   const href = `data:image/webp;base64,${btoa(readLatin1(stripWebp(bytes, DEFAULT_ORIENTATION)))}`
 

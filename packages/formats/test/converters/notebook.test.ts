@@ -352,13 +352,6 @@ it.each(['1000 rows × 6 columns', '... (990 rows omitted)'])('wraps long header
   expect(slide).toMatch(/\d+ rows/)
 })
 
-it('adds no height to a table that a hidden slide may hold', async () => {
-  const frame = createCountedFrame('1000 rows × 6 columns')
-  const { text } = await importCells(markdown('<!-- slide: this, hide -->\n\nSee:'), code('parcels', [frame]))
-
-  expect(text).not.toMatch(/1000 rows|Value D/)
-})
-
 it.each([
   ['cursor codes', '\x1B[?25l1%\r\x1B[2K\x1B[32m100%\x1B[0m\n\x1B[?25hDone', '100%\nDone'],
   ['a link', 'See \x1B]8;id=1;https://example.org\x1B\\soil.py\x1B]8;;\x1B\\', 'See soil.py'],
@@ -388,16 +381,4 @@ it.each([
   const { text } = await importCells(code('pivot', [createIndexedFrame(rows, index.split(','))]))
 
   expect(text).toContain(header)
-})
-
-it('keeps the text of outputs that a hidden slide may hold', async () => {
-  const head = [
-    ['crop', 'bean', 'kale'],
-    ['bed', '', ''],
-  ]
-  const outputs = [print('\x1B[?25hDone'), createIndexedFrame(head, ['North'])]
-  const { text } = await importCells(markdown('<!-- slide: this, hide -->\n\nSee:'), code('pivot', outputs))
-
-  expect(text).toContain('\x1B[?25hDone')
-  expect(text).toContain('| crop bed |')
 })

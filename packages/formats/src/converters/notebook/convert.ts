@@ -19,11 +19,9 @@ interface NotebookContext {
   language: string
   images: ImageFiles
   warnings: WarningLog<number>
-  keepsReleasedSize: boolean
 }
 
 const RE_SLIDE = /^(?:sub)?slide$/
-const RE_HIDDEN_SLIDE = /slide\s*:(?=[^>]*\bthis\b)[^>]*\bhide\b/i
 
 /** In Jupyter, a code fence or a comment ends with its cell. */
 function closeOpenBlock(markdown: string): string {
@@ -65,7 +63,7 @@ function formatNote(markdown: string): string {
   return text.trim() === '' ? '' : `<!-- note:\n${text.trim()}\n-->`
 }
 
-function convertCell(cell: NotebookCell, { language, images, ...context }: NotebookContext): string {
+function convertCell(cell: NotebookCell, { language, images, warnings }: NotebookContext): string {
   const isNote = cell.metadata.slideshow?.slide_type === 'notes'
   // Notes show no images, so theirs aren't stored.
   const store = isNote ? createImageFiles('image') : images
@@ -76,7 +74,7 @@ function convertCell(cell: NotebookCell, { language, images, ...context }: Noteb
   const value = cell.source.replace(/^\n+/, '').trimEnd()
   const lang = cell.cell_type === 'code' ? language : 'text'
   const code = value && serializeImported([{ type: 'code', lang, value }]).trim()
-  const outputs = convertOutputs(cell.outputs, { ...context, images: store, codeLines: value.split('\n').length })
+  const outputs = convertOutputs(cell.outputs, { warnings, images: store, codeLines: value.split('\n').length })
   return isNote
     ? formatNote([code, ...outputs.map(({ content }) => content)].join('\n\n'))
     : formatCodeCell(code, outputs)
@@ -85,12 +83,7 @@ function convertCell(cell: NotebookCell, { language, images, ...context }: Noteb
 /** @throws {Error} if the file isn't a notebook in format 4 */
 export function convertNotebook({ path, bytes }: ImportedFile): ImportResult {
   const { cells, frontmatter, language, execute } = parseNotebook(decodeText(bytes, path).text)
-  const context: NotebookContext = {
-    language,
-    images: createImageFiles(path),
-    warnings: createWarningLog(),
-    keepsReleasedSize: cells.some(({ source }) => RE_HIDDEN_SLIDE.test(source)),
-  }
+  const context: NotebookContext = { language, images: createImageFiles(path), warnings: createWarningLog() }
   const blocks: string[] = []
   const isSlideshow = cells.filter(cell => RE_SLIDE.test(cell.metadata.slideshow?.slide_type ?? '')).length > 1
   const macros: string[] = []

@@ -23,8 +23,6 @@ export interface FrameContext {
   warnings: WarningSink
   /** Of the cell. Long code leaves less room for a table. */
   codeLines: number
-  /** Outputs keep the text that they first had: one of another size could move off a slide that `slide: this, hide` hides. */
-  keepsReleasedSize: boolean
 }
 
 interface Cell {
@@ -123,7 +121,7 @@ export function convertDataFrames(html: string, context: FrameContext): string |
   const counts = findElements(page, ['p', 'small'])
     .map(readText)
     .filter(text => RE_ROW_COUNT.test(text))
-  const hasCounts = counts.length === elements.length && !context.keepsReleasedSize
+  const hasCounts = counts.length === elements.length
   const tables = elements.flatMap(
     (table, index) => convertTable(table, hasCounts ? counts[index] : undefined, context) ?? [],
   )
@@ -135,24 +133,24 @@ export function convertDataFrames(html: string, context: FrameContext): string |
 }
 
 function convertTable(element: Element, rowCount: string | undefined, context: FrameContext): string | undefined {
-  const { warnings, codeLines, keepsReleasedSize } = context
+  const { warnings, codeLines } = context
   const grid = readGrid(findElements(element, ['tr']))
   const headerCount = findElements(element, ['thead']).flatMap(thead => findElements(thead, ['tr'])).length
   const body = grid.slice(headerCount || Number(grid[0]?.every(({ isHeader }) => isHeader) ?? 0))
   const head = grid.slice(0, grid.length - body.length)
-  const header = joinHeaderRows(head, keepsReleasedSize ? 0 : countNamedIndexColumns(head, body))
+  const header = joinHeaderRows(head, countNamedIndexColumns(head, body))
   const width = grid[0]?.length ?? 0
   if (width === 0) return undefined
 
   const lineWidth = header.reduce((sum, { text }) => sum + COLUMN_PADDING + text.length, 0)
-  const wraps = !keepsReleasedSize && lineWidth > MAX_WIDTH && header.some(({ text }) => text.includes(' '))
+  const wraps = lineWidth > MAX_WIDTH && header.some(({ text }) => text.includes(' '))
   const rows = [header, ...selectRows(body, codeLines, (wraps ? WRAPPED_HEADER_ROWS : 0) + (rowCount ? 1 : 0))]
 
   const shorten = (text = '') =>
     text.length > MAX_CELL_LENGTH && width > 2 ? `${text.slice(0, MAX_CELL_LENGTH - 1)}…` : text
   const getWidth = (x: number) => {
     const [name = '', ...values] = rows.map(row => shorten(row?.[x]?.text))
-    const lines = [...(keepsReleasedSize ? [name] : name.split(' ')), ...values]
+    const lines = [...name.split(' '), ...values]
     return COLUMN_PADDING + Math.max(...lines.map(line => line.length))
   }
   const all = Array.from({ length: width }, (_, x) => x)

@@ -70,6 +70,14 @@ function shortenLog(text: string, warnings: WarningSink): string {
   ].join('\n')
 }
 
+function convertText(content: string, warnings: WarningSink): ConvertedOutput[] {
+  const visible = renderTerminalText(content).trimEnd()
+  if (visible === '') return []
+
+  const value = shortenLog(visible, warnings)
+  return [{ kind: 'text', content: serializeImported([{ type: 'code', lang: 'text', meta: 'output', value }]) }]
+}
+
 function convertBundle(bundle: MimeBundle, context: OutputContext): ConvertedOutput[] {
   const { images, warnings } = context
   const toImages = (urls: (string | undefined)[]) =>
@@ -110,22 +118,9 @@ export function convertOutputs(outputs: NotebookOutput[], context: OutputContext
     if (output.kind === 'text' && last?.kind === 'text') last.content += output.content
     else merged.push(output)
   }
-  const keepsCodes = context.keepsReleasedSize
-  const render = (content: string) => renderTerminalText(content, { keepsCodes }).trimEnd()
-  return merged
-    .filter(({ kind, content }) => (kind === 'text' && !keepsCodes ? render(content) : content).trim() !== '')
-    .map(({ kind, content }) => ({
-      kind,
-      content:
-        kind === 'text'
-          ? serializeImported([
-              {
-                type: 'code',
-                lang: 'text',
-                meta: 'output',
-                value: shortenLog(render(content), context.warnings),
-              },
-            ])
-          : content,
-    }))
+
+  return merged.flatMap(output => {
+    if (output.kind === 'text') return convertText(output.content, context.warnings)
+    return output.content.trim() === '' ? [] : [output]
+  })
 }

@@ -28,18 +28,12 @@ function removeControlCodes(text: string): string {
 }
 
 /** A progress bar redraws its line after a carriage return. */
-function renderLine(line: string, keepsCodes: boolean): string {
+function renderLine(line: string): string {
   const versions = line.split('\r')
-  if (keepsCodes) return versions.findLast(Boolean) ?? ''
-
   const last = versions.findLast(version => removeControlCodes(version) !== '' || RE_ERASE_LINE.test(version))
   return removeControlCodes(last ?? '')
 }
 
-/** `keepsCodes` is for a notebook with `slide: this, hide`, because removing the codes could change what that hides. */
-export function renderTerminalText(text: string, { keepsCodes }: { keepsCodes: boolean }): string {
-  return text
-    .split('\n')
-    .map(line => renderLine(line, keepsCodes))
-    .join('\n')
+export function renderTerminalText(text: string): string {
+  return text.split('\n').map(renderLine).join('\n')
 }

@@ -1,3 +1,3 @@
 /** Tells how a diagram will be rendered, and what would be missing. */
-export { checkReleasedStates, chooseRenderer, hasDirectives } from './src/mermaid/choose-renderer.ts'
+export { chooseRenderer, hasDirectives } from './src/mermaid/choose-renderer.ts'
 export { findOmissions } from './src/mermaid/find-omissions.ts'

@@ -151,20 +151,6 @@ describe('a local file with a similar path', () => {
     expect(await compileIn(folder)).toMatchObject({ warnings: [], notices })
     expect(readOutput(folder)).toContain('>Local<')
   })
-
-  it("isn't published after the download, although hidden slides are laid out with it", async () => {
-    const { origin } = await serveImages()
-    const folder = createLocalProject(`${createPost(origin + PATH)}\n## Eels\n\n<!-- slide: this, hide -->\n\nText.`)
-    await compileIn(folder)
-    expect(readOutput(folder)).toContain(`>${PATH}<`)
-    expect(readOutput(folder)).not.toContain('>Local<')
-  })
-
-  it('causes no request for a hidden slide', async () => {
-    const { origin, listPaths } = await serveImages()
-    await compileIn(createLocalProject(`${createPost(origin + PATH)}\n<!-- slide: this, hide -->\n\n## Eels\n\nText.`))
-    expect(listPaths()).toEqual([])
-  })
 })
 
 describe('a public image', () => {
@@ -231,12 +217,9 @@ describe('a public image', () => {
 describe('an image that is not shown', () => {
   it.each([
     ...Object.values(BLOCK_MARKERS).map(({ template }) => template),
-    '## Newts\n\nX\n\n<!-- slide: this, hide -->',
-    '## Newts\n\nX\n\n<!-- slide: this, hide only -->',
-    '## Newts\n\nWhich one?\n\n<!-- slide: this, hide -->\n\n<!-- answer: X -->',
+    '## Newts\n\nWhich one?\n\n<!-- slide: hide -->\n\n<!-- answer: X -->',
     '## Newts X\n\n<!-- slide: hide -->\n\nText.',
-    '## Newts X\n\nText.\n\n<!-- slide: this, hide -->',
-    '## Newts\n\nText.[^a]\n\n<!-- slide: this, hide -->\n\n## Eels\n\nText.\n\n[^a]: X',
+    '## Newts\n\nText.[^a]\n\n<!-- slide: hide -->\n\n## Eels\n\nText.\n\n[^a]: X',
     '![Build](ORIGIN/badge.svg) X',
   ])('is neither requested nor published in %j', async template => {
     const { origin, listPaths } = await serveImages()

@@ -35,18 +35,18 @@ function compileSlide(body: string, svg: string, title = 'Entries') {
 }
 
 it.each([
-  ['tall', '868 390', '868 390', '734 330'],
-  ['tall', '868 330', '868 330', '868 330'],
-  ['full', '1960 1104', '980 552', '586 330'],
-])('fits class=%j with %s to %s, and to %s for the frozen compiler', (name, viewBox, current, released) => {
+  ['tall', '868 390', '868 390'],
+  ['tall', '868 330', '868 330'],
+  ['full', '1960 1104', '980 552'],
+])('fits class=%j with %s to %s', (name, viewBox, size) => {
   const svg = createSvg(name, viewBox)
   const folder = createProject({ 'a.drawing.svg': svg })
   const { find } = createImageLookup(join(folder, 'talk.md'), join(folder, 'slides.md'))
-  const toSize = (size: string) => ({ width: Number(size.split(' ')[0]), height: Number(size.split(' ')[1]) })
+  const [width, height] = size.split(' ').map(Number)
 
   // An outline's code block replaces the file.
   for (const source of [undefined, svg]) {
-    expect(find('a.drawing.svg', source)).toMatchObject({ ...toSize(current), storedSize: toSize(released) })
+    expect(find('a.drawing.svg', source)).toMatchObject({ width, height })
   }
 })
 
@@ -56,11 +56,6 @@ it.each([
 ])('names the viewBox of a %s drawing whose text is too small', async (name, size) => {
   const { messages } = await compileSlide(IMAGE, createSvg(name, '2000 2000'))
   expect(messages).toEqual([expect.stringContaining(`Use viewBox="0 0 ${size}"`)])
-})
-
-it.each([TALL, FULL])('hides the text beside a hidden drawing: %#', async svg => {
-  const { output } = await compileSection(`Secret.\n\n<!-- slide: this, hide -->\n\n${IMAGE}`, svg)
-  expect(output).not.toContain('Secret')
 })
 
 describe('a tall drawing', () => {

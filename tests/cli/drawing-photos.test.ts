@@ -51,8 +51,8 @@ it("shows a photo in an article's drawing, by a path from that drawing", async (
 
 it.each([
   ['talk.md', 'hide'],
-  ['talk.md', 'this, hide'],
-  ['talk.outline.md', 'this, hide'],
+  ['talk.md', 'hide start'],
+  ['talk.outline.md', 'hide'],
 ])('leaves out a private image and a drawing: %s, %s', async (entry, directive) => {
   const hidden = `## Answers\n\n<!-- slide: ${directive} -->\n\n![Key](secret.svg)\n`
   const { deck, output } = await compileProject(entry, {
@@ -67,7 +67,7 @@ it.each([
 
 it.each([
   ['display="none"', ''],
-  ['', '<!-- slide: this, hide -->\n\n'],
+  ['', '<!-- slide: hide -->\n\n'],
 ])('publishes no photo of a hidden layer or slide: %s%s', async (attribute, directive) => {
   const { output } = await compileProject('talk.outline.md', {
     'talk.outline.md': `${OUTLINE.replace('![', `${directive}![`)}## Rays\n\nBones block the rays.\n`,

@@ -51,15 +51,9 @@ it.each([UNKNOWN_CLASS, MALFORMED])('reports a problem once, at its line in the 
 })
 
 it.each([UNKNOWN_CLASS, MALFORMED])('neither reports nor writes a hidden drawing: %#', async svg => {
-  const { deck, output } = await compileWith(`Text.\n\n## Exam\n\n<!-- slide: this, hide -->\n\n${IMAGE}`, svg)
+  const { deck, output } = await compileWith(`Text.\n\n## Exam\n\n<!-- slide: hide -->\n\n${IMAGE}`, svg)
   expect(deck.warnings).toEqual([])
   expect(output).not.toContain('svg-drawing')
-})
-
-it('keeps hidden what shared a slide with the file when it was an ordinary image', async () => {
-  const svg = '<svg viewBox="0 0 600 400"><rect class="box" width="99" height="99"/></svg>'
-  const body = `Text.\n\n## Exam\n\n<!-- slide: this, hide only -->\n\n${IMAGE}\n\nIt has parts.\n\n- Secret\n- Two`
-  expect((await compileWith(body, svg)).output).not.toContain('Secret')
 })
 
 const CODE = `\`\`\`js {1|2-3}\n${`${'x'.repeat(34)}\n`.repeat(10)}\`\`\``
@@ -106,10 +100,8 @@ it('captions each click on the slide and in the reading view, and gives the cues
 })
 
 it.each([
-  `<!-- slide: this, hide -->\n\n${IMAGE}\n\n${CAPTIONS}`,
-  `<!-- slide: this, hide only -->\n\n${IMAGE}\n\n${CAPTIONS}`,
-  `${IMAGE}\n\n<!-- slide: this, hide -->\n\n${CAPTIONS}`,
-  `${IMAGE}\n\n<!-- slide: this, hide only -->\n\n${CAPTIONS}`,
+  `<!-- slide: hide -->\n\n${IMAGE}\n\n${CAPTIONS}`,
+  `${IMAGE}\n\n<!-- slide: hide start -->\n\n${CAPTIONS}\n\n<!-- slide: hide end -->`,
   `${IMAGE}\n\n<!-- slide: skip -->\n\n${CAPTIONS}`,
 ])('publishes no private caption: %j', async body => {
   const { deck, output } = await compileWith(`Text.\n\n## Exam\n\n${body}`)

@@ -104,24 +104,16 @@ describe('a PDF figure', () => {
   })
 })
 
-describe.each([
+it.each([
   ['plot.pdf', 'a.md'],
   ['plot.pdf#xywh=percent:0,0,50,50', 'a.md'],
   ['bars', 'empty.tex'],
-])('slide: this, hide beside %s', (url, file) => {
-  const HIDE = '<!-- slide: this, hide only -->'
-  const POINTS = '- The first point\n- The second point\n- The third point'
+])('shows %s only outside a hidden range', (url, file) => {
+  const hidden = `<!-- slide: hide start -->\n\nZQ one.\n\n![A](${url})\n\n<!-- slide: hide end -->`
+  const { text, reading } = publishSection(`${hidden}\n\n## Shown\n\n![C](${url})`, file)
 
-  it('hides what it hid while that was a missing image', () => {
-    const createBody = (target: string) =>
-      `${HIDE}\n\nZQ one.\n\n![A](${target})\n\nZQ two.\n\n${POINTS}\n\n![B](${target})`
-    const missing = publishSection(createBody('missing.png'), file)
-    const { hiddenParts, text, reading } = publishSection(`${createBody(url)}\n\n## Shown\n\n![C](${url})`, file)
-
-    expect(hiddenParts!.deck).toEqual(missing.hiddenParts!.deck)
-    expect(text + reading).not.toContain('ZQ')
-    expect(text.match(/<img [^>]*>/g)).toEqual([expect.stringContaining('alt="C"')])
-  })
+  expect(text + reading).not.toContain('ZQ')
+  expect(text.match(/<img [^>]*>/g)).toEqual([expect.stringContaining('alt="C"')])
 })
 
 describe.skipIf(!hasPandoc)('\\includegraphics (needs pandoc)', () => {

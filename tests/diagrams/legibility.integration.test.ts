@@ -7,9 +7,7 @@ import { collectAssetRequests } from '#compiler'
 import { getSvgSize } from '#compiler/utils'
 import { getContrastRatio, mixColours } from '#unfold/colors'
 import { launchChromium } from '../../packages/cli/src/browser/chromium.ts'
-import { checkReleasedStates } from '../../packages/diagrams/src/mermaid/choose-renderer.ts'
 import { convertStateDiagram } from '../../packages/diagrams/src/mermaid/convert-state-diagram.ts'
-import { isNarrow } from '../../packages/diagrams/src/mermaid/keep-released-width.ts'
 import { getThemeColours } from '../../packages/diagrams/src/mermaid/page/theme.ts'
 import { renderPortraitDiagram } from '../../packages/diagrams/src/mermaid/portrait/render.ts'
 import { preparePage } from '../../packages/diagrams/src/mermaid/prepare-page.ts'
@@ -71,9 +69,18 @@ it('wraps a long state diagram that runs from left to right', async () => {
   expect(minFontSize).toBeGreaterThanOrEqual(MIN_FONT_SIZE)
 })
 
+it('wraps Chinese in a diamond', async () => {
+  const question = '厨房是否已经检查所有的食材'
+  const { svg } = await draw(`flowchart TB\na{${question}} --> b\n%% rows a | b`)
+  const lines = await page.locator('[data-node=a] text').allTextContents()
+
+  expect(svg).not.toContain(`>${question}<`)
+  expect(lines.join('')).toBe(question)
+})
+
 it('keeps a long word in a diamond whole', async () => {
   const word = 'Donaudampfschifffahrtsgesellschaftskapitän'
-  const { svg } = await draw(`flowchart LR\nsubgraph Crew\ndirection TB\na{${word}} --> b\nend\n%% reverse a b`)
+  const { svg } = await draw(`flowchart LR\nsubgraph Crew\ndirection TB\na{${word}} --> b\nend\n%% rows a | b`)
 
   expect(svg).toContain(`>${word}<`)
 })
@@ -85,11 +92,10 @@ it('shares a layout between repeated diagrams with icons', async () => {
   expect((await draw(request!.source)).svg).toContain('staged repeated')
 })
 
-it('keeps the released lines of a sequence if another section may hide its slide', async () => {
+it('wraps a Japanese note in a sequence', async () => {
   const note = '手紙を書いて切手を貼ります'.repeat(3)
   const source = `sequenceDiagram\na->>b: Post\nNote over a: ${note}`
 
-  expect((await draw(withHiddenSlide(source))).svg).toContain(`>${note}</text>`)
   expect((await draw(source)).svg).not.toContain(`>${note}</text>`)
 })
 
@@ -119,24 +125,6 @@ it.each([
   await draw(source)
   expect(await page.locator('main :is(text, foreignObject)').allTextContents()).toEqual(labels)
 })
-
-it.each([
-  ['a long flowchart', `flowchart TD\n${Array.from({ length: 9 }, (_, i) => `Measurement_number_${i}`).join(' --> ')}`],
-  ['icons', 'flowchart LR\na[fa:fa-user] --> b[fa:fa-envelope]'],
-  ['a Gantt chart', `gantt\ntickInterval 1month\n${'Task :2020-03-01, 80d\n'.repeat(17)}`],
-])('keeps the released width of %s if another section may hide its slide', async (_, source) => {
-  const article = `## Title\n\n- A secret\n\n~~~mermaid\n${source}\n~~~\n\n## Empty\n\n<!-- slide: this, hide only -->`
-  const [request] = collectAssetRequests(article, 'a.md').diagrams
-
-  expect(isNarrow(await draw(request!.source))).toBe(true)
-  expect(isNarrow(await draw(source))).toBe(false)
-})
-
-/** Returns the request for a diagram in an article that hides a slide. */
-function withHiddenSlide(source: string): string {
-  const article = `## Title\n\n~~~mermaid\n${source}\n~~~\n\n## Empty\n\n<!-- slide: this, hide only -->`
-  return collectAssetRequests(article, 'a.md').diagrams[0]!.source
-}
 
 /** Asks Mermaid which states share a group, and in which composite state each one is. */
 function readGroups(source: string): Promise<string[]> {
@@ -174,14 +162,6 @@ it.each([
 
 it('leaves a shared state to Mermaid if its group has a direction', () => {
   expect(convertStateDiagram(SHOP.replace('Shipped', 'Shipped\ndirection LR'))).toBeUndefined()
-})
-
-it('keeps the released groups, with a warning, if a slide is hidden', async () => {
-  expect(await readGroups(convertStateDiagram(SHOP, true)!)).toContain('Shop: Packing,Paid')
-  expect(checkReleasedStates(withHiddenSlide(SHOP))).toEqual([
-    { line: 5, message: expect.stringContaining('"Packing" is not drawn in "Warehouse"') },
-  ])
-  expect(checkReleasedStates(SHOP)).toEqual([])
 })
 
 function listFills(selector: string): Promise<{ channels: number[]; opacity: number }[]> {
@@ -253,7 +233,6 @@ it.each([
   ],
   ['colours repeat', createPie(Array.from({ length: 13 }, (_, i) => i + 1))],
   ['"Coffee" and "Tea" overlap', 'quadrantChart\nTea: [0.3, 0.3]\nCoffee: [0.3, 0.3]'],
-  ['keeps its old diagrams', withHiddenSlide(createPie([96, 2, 1, 1]))],
 ])('warns about a chart: %s', async (message, source) => {
   expect((await draw(source)).warning).toContain(message)
 })
@@ -300,16 +279,13 @@ it.each([
   ['Mermaid lays out', 'stateDiagram-v2\nstate On {\ndirection LR\na --> b\n}\nx --> a\nx: one\nx: two'],
   ['Mermaid lays out', `flowchart TB\n${createGroup('one', 'LR', 'a["<b>Bold</b>"]\nb')}\none --> x`],
   ['Mermaid lays out', 'stateDiagram-v2\nstate On {\ndirection LR\na --> b\n--\nc\n}\nx --> a\nx: one\nx: two'],
-  ['comments place', `flowchart TB\n${createGroup('one', 'LR', 'a --> b')}\n%% rows a | b`],
-  ['keeps its old diagrams', withHiddenSlide(`flowchart TB\n${createGroup('one', 'LR', 'a --> b')}\nx --> a`)],
+  ['%% rows places', `flowchart TB\n${createGroup('one', 'LR', 'a --> b')}\n%% rows a | b`],
 ])('says why a direction has no effect: %s', async (reason, source) => {
   expect((await draw(source)).notice).toEqual({ line: 2, message: expect.stringContaining(reason) })
 })
 
-it.each([
-  `flowchart TB\n${createGroup('one', 'LR', 'a --> b --> a')}\nx["<b>Bold</b>"] --> one`,
-  withHiddenSlide(`flowchart TB\n${createGroup('one', 'LR', 'a --> b')}\nx --> one`),
-])('has no notice if Mermaid gives %j its direction', async source => {
+it('has no notice if Mermaid gives a group its direction', async () => {
+  const source = `flowchart TB\n${createGroup('one', 'LR', 'a --> b --> a')}\nx["<b>Bold</b>"] --> one`
   const { notice, svg } = await draw(source)
 
   expect(notice).toBeUndefined()
@@ -367,11 +343,9 @@ it('keeps each relation between the same two elements of a C4 diagram', async ()
 const CROWDED_C4 =
   'C4Context\nSystem(a, "Sender")\nSystem(b, "Receiver")\nRel(a, b, "Writes to")\nRel(b, a, "Replies to")'
 
-it.each([
-  ['covers other text', `%%{init: {"c4": {"diagramMarginY": 20}}}%%\n${CROWDED_C4}`],
-  ['keeps its old diagrams', withHiddenSlide(CROWDED_C4)],
-])('warns about the labels of a C4 diagram that Mermaid draws: %s', async (message, source) => {
-  expect((await draw(source)).warning).toContain(message)
+it('warns about the labels of a C4 diagram that Mermaid draws', async () => {
+  const { warning } = await draw(`%%{init: {"c4": {"diagramMarginY": 20}}}%%\n${CROWDED_C4}`)
+  expect(warning).toContain('covers other text')
 })
 
 it('leaves a C4 diagram with a boundary inside itself to Mermaid, which reports its errors', async () => {

@@ -127,12 +127,12 @@ it.each(['14px', '10pt', '1.2em', '90%'])('fits text to the slide despite font-s
   expect((await readStyle(svg, '.box', 'fill'))[0]).toBe(RED)
 })
 
-it('keeps the style of a reversed arrow', async () => {
-  const source = `${CHAIN}\n%% reverse a b\nlinkStyle 0 stroke:red\nlinkStyle 1 stroke:blue`
+it('keeps the style of each arrow, on a slide and on a phone', async () => {
+  const source = `${CHAIN}\nlinkStyle 0 stroke:red\nlinkStyle 1 stroke:blue`
   const portrait = await renderPortraitDiagram(page, source, 'hash')
 
   for (const svg of [await draw(source), portrait!.svg])
-    expect(await readStyle(svg, '[data-from=b] .head', 'fill')).toEqual([RED, BLUE])
+    expect(await readStyle(svg, '.edge .head', 'fill')).toEqual([RED, BLUE])
 })
 
 it('limits the size of a flowchart that parses only once its colours are converted', async () => {

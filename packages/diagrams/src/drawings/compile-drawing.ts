@@ -17,8 +17,6 @@ export interface CompiledDrawing {
   width: number
   height: number
   size?: FoundDrawing['size']
-  /** Its size without the class `tall` or `full`. */
-  storedSize?: Size
   minFontSize?: number
   labels: DrawingLabel[]
   partKeys: string[]
@@ -107,7 +105,6 @@ function compileRoot(root: Element, lookups: DrawingLookups): CompiledDrawing {
   const size = readSizeClass(root)
   const canvas = CANVASES[size ?? 'standard']
   const { x, y, scale, width, height } = fitToCanvas(root, canvas)
-  const standard = fitToCanvas(root, CANVASES.standard)
   const toViewBox = (pixels: Bounds): Bounds =>
     getBounds(getCorners(pixels).map(point => transformPoint(point, [1 / scale, 0, 0, 1 / scale, x, y])))
 
@@ -132,7 +129,6 @@ function compileRoot(root: Element, lookups: DrawingLookups): CompiledDrawing {
     width,
     height,
     size,
-    storedSize: size && { width: standard.width, height: standard.height },
     minFontSize: size && Math.min(...parts.flatMap(part => (part.type === 'text' ? part.fontSize : []))),
     labels,
     partKeys,

@@ -138,7 +138,7 @@ function addPhoto(context: ReadContext, element: Element, style: PartStyle): voi
     context.problems.push(...problems)
   } catch (error) {
     if (!(error instanceof DrawingError)) throw error
-    // Earlier releases showed the rest of such a drawing.
+    // The rest of the drawing is still worth showing.
     report(context, element, `<image> is left out. ${error.message}`)
   }
 }

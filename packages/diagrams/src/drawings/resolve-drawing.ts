@@ -1,7 +1,6 @@
 import type { FoundImage } from '#compiler'
 import type { CompiledDrawing } from './compile-drawing.ts'
 import type { DrawingLookups } from './types.ts'
-import { getSvgSize } from '#compiler/utils'
 import { compileDrawing } from './compile-drawing.ts'
 
 interface ResolveDrawingOptions extends DrawingLookups {
@@ -44,10 +43,9 @@ export function resolveDrawing(
   const result = compileDrawing(source, lookups)
   if (!result) return undefined
 
-  const { svg, width, height, storedSize, ...content } =
-    'error' in result ? { ...PLACEHOLDER, problems: [result.error] } : result
+  const { svg, width, height, ...content } = 'error' in result ? { ...PLACEHOLDER, problems: [result.error] } : result
   const name = `drawing-${hash(svg).slice(0, 8)}`
-  const drawing = { name, file, ...content, statedSize: getSvgSize(source) }
+  const drawing = { name, file, ...content }
 
-  return { name, svg, image: { url: `./images/${name}.svg`, width, height, storedSize, drawing } }
+  return { name, svg, image: { url: `./images/${name}.svg`, width, height, drawing } }
 }

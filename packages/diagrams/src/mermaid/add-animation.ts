@@ -31,7 +31,7 @@ export async function addUnfoldAnimation(
   const edgeKeys = drawings.map(({ svg }) => listEdgeKeys(svg))
   const order =
     animation.kind === 'sequence' ? animation.moves.map((_, i) => i) : matchEdgesToMoves(animation, edgeKeys.flat())
-  // An edge added by a comment directive has no Mermaid line, so such a diagram stays static.
+  // Clicks find an edge by its position, so a drawing whose edges differ from Mermaid's stays static.
   if (order.length !== animation.moves.length || edgeKeys.flat().length !== order.length) return drawings
   let before = 0
   return drawings.map((drawing, i) => {

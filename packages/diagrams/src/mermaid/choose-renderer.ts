@@ -4,14 +4,12 @@ import { splitDiagramContext } from '#compiler/utils'
 import { findUnrecognisedLine } from '#unfold/mermaid'
 import { maskAnimatedEdges } from './animated-edges.ts'
 import { convertStateDiagram } from './convert-state-diagram.ts'
-import { findMisplacedStates } from './find-misplaced-states.ts'
-import { findOmissions, findReservedId, findSplitSection, RELEASED_RENDERER_FIX } from './find-omissions.ts'
-import { parseStateDiagram } from './parse-state-diagram.ts'
+import { findOmissions, findReservedId, findSplitSection } from './find-omissions.ts'
 import { maskStyles } from './styles/syntax.ts'
 import { splitTitle } from './title.ts'
 
 /** Comments that only our renderer understands. IDs follow those that could also begin a sentence. */
-const RE_DIRECTIVE = /^[ \t]*%% (?:rows|portrait|upright|step|row|left|below|reverse|symbol) ([^:\n]+)/gm
+const RE_DIRECTIVE = /^[ \t]*%% (?:rows|portrait|step|symbol) ([^:\n]+)/gm
 
 export interface RendererChoice {
   renderer: 'podium' | 'mermaid'
@@ -44,31 +42,18 @@ function maskOwnSyntax(source: string, isOutline?: boolean): string {
   )
 }
 
-/** Warns about the states that stay where releases drew them. */
-export function checkReleasedStates(text: string): DiagramWarning[] {
-  const { source, keepsReleasedRenderer } = splitDiagramContext(text)
-  const diagram = keepsReleasedRenderer && parseStateDiagram(source, true)
-  if (!diagram || chooseRenderer(text).renderer === 'mermaid') return []
-
-  return findMisplacedStates(diagram.lines, diagram.states.composites).map(({ state, owner, line }) => ({
-    line,
-    message: `the state "${state}" is not drawn in "${owner.state}". ${RELEASED_RENDERER_FIX}`,
-  }))
-}
-
 /** Our renderer draws only the syntax that it recognises, unless a comment directive asks for it. */
 export function chooseRenderer(text: string, icons?: DiagramIcons): RendererChoice {
-  const { source, isOutline, keepsReleasedRenderer } = splitDiagramContext(text)
+  const { source, isOutline } = splitDiagramContext(text)
   const { body } = splitTitle(source)
-  const plain = keepsReleasedRenderer ? source : maskAnimatedEdges(maskStyles(body))
+  const plain = maskAnimatedEdges(maskStyles(body))
 
   const reserved = findReservedId(source)
   if (reserved.length > 0) return { renderer: 'mermaid', warnings: [...reserved, ...findOmissions(text, icons)] }
   const hasTables = /^\s*(?:class|er|requirement)Diagram\b/m.test(source)
   const line = hasTables ? 0 : findUnrecognisedLine(maskOwnSyntax(plain, isOutline))
   if (line === undefined) {
-    const isUnconvertible =
-      /^\s*stateDiagram/m.test(source) && convertStateDiagram(body, keepsReleasedRenderer) === undefined
+    const isUnconvertible = /^\s*stateDiagram/m.test(source) && convertStateDiagram(body) === undefined
     return { renderer: isUnconvertible ? 'mermaid' : 'podium', warnings: [] }
   }
   if (hasDirectives(source) && /^\s*(?:flowchart|graph|sequenceDiagram)\b/m.test(source)) {

@@ -136,16 +136,14 @@ function convertLine({ text, note, region }: StateLine, states: StateDeclaration
 
 /**
  * Converts a state diagram to a flowchart line by line, so that line numbers in the code fence stay valid.
- * @param source Mermaid source
- * @param keepsReleasedRenderer see `DiagramContext`
  * @returns undefined if it uses syntax that a flowchart can't express
  */
-export function convertStateDiagram(source: string, keepsReleasedRenderer?: boolean): string | undefined {
-  const diagram = parseStateDiagram(source, keepsReleasedRenderer)
+export function convertStateDiagram(source: string): string | undefined {
+  const diagram = parseStateDiagram(source)
   if (!diagram) return undefined
 
   const { lines, headIndex, direction, states } = diagram
-  const misplaced = keepsReleasedRenderer ? [] : findMisplacedStates(lines, states.composites)
+  const misplaced = findMisplacedStates(lines, states.composites)
   // A merged subgraph keeps its first direction, and a direction needs a line of its own.
   const directed = lines.filter(({ text }) => RE_DIRECTION.test(text)).map(({ region }) => region)
   if (misplaced.some(({ owner }) => directed.includes(owner))) return undefined

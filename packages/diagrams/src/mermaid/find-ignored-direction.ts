@@ -3,7 +3,6 @@ import type { BrowserPage } from '#base/browser-page'
 import type { Box, Direction, GraphNode } from './stage/types.ts'
 import type { DiagramNotice, RenderedDiagram } from './svg-utils.ts'
 import { getDiagramType } from '#unfold/mermaid'
-import { RELEASED_RENDERER_FIX } from './find-omissions.ts'
 import { findDirectingGroup } from './stage/list-links.ts'
 import { chainMembers, parseGraph } from './stage/read-graph.ts'
 
@@ -15,10 +14,9 @@ interface DirectionStatement {
 }
 
 const EXPLANATIONS = {
-  comments: ', because %% comments place the nodes. Remove it or them',
+  rows: ', because %% rows places the nodes. Remove one of the two',
   mermaid:
     ': Mermaid lays out this diagram, and applies it only to a group with arrows inside and none across its border',
-  released: `. ${RELEASED_RENDERER_FIX}`,
   size: ', because no readable layout with it fits the slide. Use fewer nodes or arrows, or split the diagram',
 }
 

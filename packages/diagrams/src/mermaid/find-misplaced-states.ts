@@ -18,14 +18,11 @@ export interface MisplacedState {
   state: string
   /** Where Mermaid draws it. */
   owner: StateRegion
-  /** The zero-based line that puts it there. */
-  line: number
 }
 
 interface Mention {
   state: string
   region: StateRegion
-  line: number
   /** A style names a node in the flowchart, but doesn't move a state. */
   isStyle: boolean
   /** Whether its line of the flowchart names the node. */
@@ -50,7 +47,7 @@ function isWithin(region: StateRegion | undefined, state: string): boolean {
 }
 
 function listMentions(lines: readonly StateLine[], composites: ReadonlySet<string>): Mention[] {
-  return lines.flatMap((stateLine, line) => {
+  return lines.flatMap(stateLine => {
     const { text, note } = stateLine
     const opensRegion = RE_COMPOSITE.test(text)
     const region = opensRegion ? stateLine.region?.parent : stateLine.region
@@ -62,7 +59,7 @@ function listMentions(lines: readonly StateLine[], composites: ReadonlySet<strin
       .filter(state => !isWithin(region, state))
       .map(state => {
         const isInFlowchart = namesNodes || (!RE_PSEUDOSTATE.test(text) && !composites.has(state))
-        return { state, region, line, isStyle, isInFlowchart }
+        return { state, region, isStyle, isInFlowchart }
       })
   })
 }
@@ -78,5 +75,5 @@ export function findMisplacedStates(lines: readonly StateLine[], composites: Rea
 
   return [...lastMentions.values()]
     .filter(({ state, region }) => claims.find(claim => claim.state === state)?.region !== region)
-    .map(({ state, region, line }) => ({ state, owner: region, line }))
+    .map(({ state, region }) => ({ state, owner: region }))
 }

@@ -10,10 +10,6 @@ export interface DiagramWarning {
   message: string
 }
 
-/** For a fault that stays, because a diagram's size decides what a hidden slide covers. */
-export const RELEASED_RENDERER_FIX =
-  'An article with "slide: this, hide" keeps its old diagrams. Use "slide: hide start" and "slide: hide end" instead'
-
 /** Icons that are CSS classes: in a label, and in a mindmap node. */
 const RE_FONT_ICON = /\bfa[bklrs]?:fa-[\w-]+|(?<=::icon\()[^)]+/
 const RE_IMAGE = /<img\b|@\{[^}]*\bimg:\s*["'](?!data:)/i
@@ -52,19 +48,17 @@ export function findSplitSection(source: string): DiagramWarning[] {
 }
 
 /** Says why an icon is left out. */
-function explainMissingIcon(name: string, installed?: DiagramIcons, keepsReleasedRenderer?: boolean): string {
+function explainMissingIcon(name: string, installed?: DiagramIcons): string {
   const pack = getPackageName(name)
-  if (keepsReleasedRenderer) return RELEASED_RENDERER_FIX
   if (!installed) return `Only the podium command draws it, from ${pack}`
   if (pack in installed.versions) return `${pack} ${installed.versions[pack]} has no such icon. Check its name`
   return `Install its pack with "npm install ${pack}", or use a word or an emoji instead`
 }
 
 /** Warns about the first missing icon of each pack. */
-function findMissingIcons(text: string, installed?: DiagramIcons): DiagramWarning[] {
-  const { source, keepsReleasedRenderer } = splitDiagramContext(text)
+function findMissingIcons(source: string, installed?: DiagramIcons): DiagramWarning[] {
   const missing = listPackIcons(source).filter(({ name }) => !installed?.icons[name])
-  const reasons = missing.map(({ name }) => explainMissingIcon(name, installed, keepsReleasedRenderer))
+  const reasons = missing.map(({ name }) => explainMissingIcon(name, installed))
 
   return [...new Set(reasons)].map(reason => {
     const { name, line } = missing[reasons.indexOf(reason)]!
@@ -88,6 +82,6 @@ export function findOmissions(text: string, installed?: DiagramIcons): DiagramWa
   return [
     { line: imageLine, message: 'images in diagram labels are left out. Put the image next to the diagram' },
     { line: iconLine, message: `icons such as "${icon}" are left out of diagrams. Use a word or an emoji instead` },
-    ...findMissingIcons(text, installed),
+    ...findMissingIcons(source, installed),
   ].filter(({ line }) => line >= 0)
 }

@@ -1,7 +1,6 @@
 import type { BrowserPage } from '#base/browser-page'
 import type { ArrowHead, DiagramLayout, LayoutNode } from './layout-types.ts'
 import { symbols } from '../symbols.ts'
-import { applyLayoutOverrides, parseLayoutOverrides } from './layout-overrides.ts'
 import { shapes } from './shapes.ts'
 
 /** Font size that Mermaid measures with. Its gaps are fixed, so a larger font gives tighter gaps after scaling. */
@@ -190,7 +189,5 @@ export async function layOutFlowchart(
     },
   )
   const { nodes } = layout
-  return nodes.every((node): node is LayoutNode => node.shape !== undefined)
-    ? applyLayoutOverrides({ ...layout, nodes }, parseLayoutOverrides(source))
-    : undefined
+  return nodes.every((node): node is LayoutNode => node.shape !== undefined) ? { ...layout, nodes } : undefined
 }

@@ -7,7 +7,6 @@ import { splitDiagramContext } from '#compiler/utils'
 import { rotateDiagram } from '#unfold/mermaid'
 import { readAnimation } from './add-animation.ts'
 import { escapeLabels } from './escape-labels.ts'
-import { RELEASED_RENDERER_FIX } from './find-omissions.ts'
 import { DIAGRAM_BOX, formatNumber, MIN_FONT_SIZE } from './svg-utils.ts'
 import { readFrontMatterTitle } from './title.ts'
 
@@ -36,7 +35,7 @@ export async function drawWithMermaid(
   hash: string,
   width?: number,
 ): Promise<RenderedDiagram> {
-  const { source, keepsReleasedRenderer } = splitDiagramContext(text)
+  const { source } = splitDiagramContext(text)
   const isNarrow = width !== undefined
   const room = isNarrow ? { width, height: Infinity, type: 16 } : DIAGRAM_BOX
   const animation = isNarrow ? undefined : await readAnimation(page, source)
@@ -47,7 +46,6 @@ export async function drawWithMermaid(
       scheme,
       animation,
       isNarrow,
-      keepsReleasedRenderer,
     })
   const getScale = (drawing: NativeDrawing): number =>
     Math.min(room.width / drawing.width, room.height / drawing.height, room.type / Math.max(drawing.minFontSize, 1))
@@ -77,6 +75,5 @@ export async function drawWithMermaid(
 ${inner.join('\n')}
 </svg>
 `
-  const warning = light.warning && keepsReleasedRenderer ? `${light.warning}. ${RELEASED_RENDERER_FIX}` : light.warning
-  return { svg, minFontSize: light.minFontSize * scale, warning }
+  return { svg, minFontSize: light.minFontSize * scale, warning: light.warning }
 }

@@ -98,12 +98,6 @@ function readDirection(lines: readonly StateLine[]): string {
   return listMatches(topLevel, RE_DIRECTION).at(-1)?.[1] ?? 'TB'
 }
 
-/** Releases read only a direction before the first composite state. */
-function readReleasedDirection(lines: readonly string[]): string {
-  const first = lines.find(line => RE_DIRECTION.test(line) || RE_COMPOSITE.test(line)) ?? ''
-  return RE_DIRECTION.exec(first)?.[1] ?? 'TB'
-}
-
 function hasUnclosedNote(lines: readonly string[]): boolean {
   const lastEnd = lines.findLastIndex(line => RE_NOTE_END.test(line))
   return listMatches(lines.slice(lastEnd + 1), RE_NOTE).some(([, , text]) => !text)
@@ -166,20 +160,19 @@ function assignRegions(lines: readonly StateLine[], concurrentStates: ReadonlySe
 }
 
 /** Returns undefined if the source isn't a state diagram, a note is unclosed, or a state has several labels. */
-export function parseStateDiagram(source: string, keepsReleasedRenderer?: boolean): StateDiagram | undefined {
+export function parseStateDiagram(source: string): StateDiagram | undefined {
   const lines = source.split('\n').map(normalizeLine)
   const headIndex = lines.findIndex(line => !RE_PASSTHROUGH.test(line))
   if (!RE_HEAD.test(lines[headIndex] ?? '')) return undefined
-  if (!keepsReleasedRenderer && hasUnclosedNote(lines)) return undefined
+  if (hasUnclosedNote(lines)) return undefined
 
-  // Releases also read the text of notes as statements.
   const withNotes = extractNotes(lines)
-  const statements = keepsReleasedRenderer ? lines : withNotes.map(({ text }) => text)
+  const statements = withNotes.map(({ text }) => text)
   const states = readDeclarations(statements)
   if (!states) return undefined
 
   const withRegions = assignRegions(withNotes, findConcurrentStates(statements))
-  const direction = keepsReleasedRenderer ? readReleasedDirection(lines) : readDirection(withRegions)
+  const direction = readDirection(withRegions)
 
   return { lines: withRegions, headIndex, direction, states }
 }

@@ -13,7 +13,6 @@ import { drawC4 } from './draw-c4.ts'
 import { drawFlowchart } from './draw-flowchart.ts'
 import { escapeLabels } from './escape-labels.ts'
 import { explainIgnoredDirection, findIgnoredDirection } from './find-ignored-direction.ts'
-import { isNarrow, shrinkToColumn, wasNarrowOnStage } from './keep-released-width.ts'
 import { LAYOUT_FONT_SIZE, layOutFlowchart } from './layout.ts'
 import { drawWithMermaid } from './mermaid-fallback.ts'
 import { parseSteps, usesSlideCaptions } from './parse-highlight-steps.ts'
@@ -27,12 +26,11 @@ import { drawOnStage, readSeries } from './stage/render.ts'
 import { applyStyles, canApplyStyles } from './styles/apply-styles.ts'
 import { renameDefinedClasses } from './styles/syntax.ts'
 import { addClasses, DIAGRAM_BOX, isMermaidDrawing, MIN_FONT_SIZE } from './svg-utils.ts'
-import { FONT_WEIGHTS, measureLabel, splitAtSeparators, wrapText } from './text-metrics.ts'
+import { FONT_WEIGHTS, measureLabel, wrapText } from './text-metrics.ts'
 import { addTitle, layOutTitle, splitTitle } from './title.ts'
 
 export const RE_FLOWCHART = /^(\s*(?:flowchart|graph)(?:-elk)?[ \t]+)(TB|TD|BT|LR|RL)\b/m
-/** Comments that place nodes relative to Mermaid's layout. */
-const RE_OWN_LAYOUT = /^\s*%% (?:rows|row|left|below|reverse) /m
+const RE_ROWS = /^\s*%% rows /m
 const RE_KEEP_DIRECTION = /^[ \t]*%% keep direction[ \t]*$/m
 /** Scripts without case, such as Chinese, may have no other place to break. */
 const RE_CASED_LETTER = /\p{Cased}/u
@@ -48,11 +46,11 @@ const RE_TAGS = /<\/?(?:[biu]|big|code|em|small|strong)>/g
  * Converts a flowchart or state diagram to a flowchart that Mermaid can lay out without HTML labels. Escapes `<` and
  * `>`, which Mermaid would drop.
  */
-export function normalizeChartSource(original: string, keepsReleasedRenderer?: boolean): string {
+export function normalizeChartSource(original: string): string {
   // A diagram with our comments is written for Podium, and its classes keep their symbols.
   const source = hasDirectives(original) ? original : renameDefinedClasses(original)
   return escapeLabels(
-    convertStateDiagram(source, keepsReleasedRenderer) ??
+    convertStateDiagram(source) ??
       (RE_FLOWCHART.test(source) || getDiagramType(source) === 'block'
         ? source.replace(/"[^"\n]*"|\|[^|\n]*\|/g, label =>
             label
@@ -86,11 +84,8 @@ export async function renderDiagram(
   hash: string,
   icons?: DiagramIcons,
 ): Promise<RenderedDiagram[]> {
-  const { source, keepsReleasedRenderer, series = [source] } = splitDiagramContext(text)
+  const { source, series = [source] } = splitDiagramContext(text)
   await checkSize(page, source)
-
-  // Icons take room, and the drawing's size decided what a release hid.
-  if (keepsReleasedRenderer) return checkDirections(page, text, await drawDiagram(page, text, series, hash))
 
   const c4 = await drawC4(page, text, hash)
   if (c4) return [c4]
@@ -104,11 +99,10 @@ export async function renderDiagram(
 }
 
 function findDirectionCause(text: string, drawing: RenderedDiagram): DirectionCause {
-  const { source, keepsReleasedRenderer } = splitDiagramContext(text)
+  const { source } = splitDiagramContext(text)
   if (isMermaidDrawing(drawing)) return 'mermaid'
-  if (RE_OWN_LAYOUT.test(source)) return 'comments'
-  if (chooseRenderer(text).warnings.length > 0) return 'mermaid'
-  return keepsReleasedRenderer ? 'released' : 'size'
+  if (RE_ROWS.test(source)) return 'rows'
+  return chooseRenderer(text).warnings.length > 0 ? 'mermaid' : 'size'
 }
 
 /** Adds a notice if a group doesn't have its `direction`. */
@@ -117,11 +111,9 @@ async function checkDirections(
   text: string,
   drawings: RenderedDiagram[],
 ): Promise<RenderedDiagram[]> {
-  const { source, keepsReleasedRenderer } = splitDiagramContext(text)
+  const { source } = splitDiagramContext(text)
   const drawing = drawings[0]!
-  const drawn = isMermaidDrawing(drawing)
-    ? escapeLabels(source)
-    : normalizeChartSource(splitTitle(source).body, keepsReleasedRenderer)
+  const drawn = isMermaidDrawing(drawing) ? escapeLabels(source) : normalizeChartSource(splitTitle(source).body)
   const ignored = await findIgnoredDirection(page, drawn, drawing)
   if (!ignored || drawing.notice) return drawings
 
@@ -135,56 +127,42 @@ async function drawDiagram(
   hash: string,
 ): Promise<RenderedDiagram[]> {
   const context = splitDiagramContext(text)
-  const { source: original, isOutline, isNearHiddenSlide, keepsReleasedRenderer } = context
+  const { source: original, isOutline } = context
 
   const { renderer, warnings } = chooseRenderer(text)
   const { title, body } = splitTitle(original)
   if (renderer === 'mermaid' || !(await canApplyStyles(page, body))) return [await drawWithMermaid(page, text, hash)]
 
   const source = curlApostrophes(body, isOutline)
-  const heading = layOutTitle(keepsReleasedRenderer ? '' : curlApostrophes(title, isOutline))
+  const heading = layOutTitle(curlApostrophes(title, isOutline))
   const maxHeight = context.maxHeight && context.maxHeight - heading.height
   if (isSequence(source)) {
     const sequence = await parseSequence(page, source, isOutline && hasFocusBlock(source))
-    const splitText = keepsReleasedRenderer && splitAtSeparators
-    const pages = drawStagedSequence({ ...sequence, splitText }, hash, parseSteps(source), maxHeight)
+    const pages = drawStagedSequence(sequence, hash, parseSteps(source), maxHeight)
     return addUnfoldAnimation(
       page,
       source,
       pages.map(drawing => addTitle(addClasses(drawing, 'inked staged'), heading)),
     )
   }
-  const chart = normalizeChartSource(source, keepsReleasedRenderer)
+  const chart = normalizeChartSource(source)
   const drawCompact = async (): Promise<RenderedDiagram> => {
-    const drawing = RE_FLOWCHART.test(chart) ? await layOutAndDraw(page, chart, hash, keepsReleasedRenderer) : undefined
+    const drawing = RE_FLOWCHART.test(chart) ? await layOutAndDraw(page, chart, hash) : undefined
     return drawing ? addClasses(drawing, 'inked') : drawWithMermaid(page, original, hash)
   }
 
-  const charts = series.map(other =>
-    normalizeChartSource(curlApostrophes(splitTitle(other).body, isOutline), keepsReleasedRenderer),
-  )
-  const canStage = warnings.length === 0 && !RE_OWN_LAYOUT.test(source)
+  const charts = series.map(other => normalizeChartSource(curlApostrophes(splitTitle(other).body, isOutline)))
+  const canStage = warnings.length === 0 && !RE_ROWS.test(source)
   const canTurn = !hasFixedDirection(source)
-  const read = canStage ? await readSeries(page, chart, charts, isOutline) : undefined
-  const hasGroupDirection = read?.graph.nodes.some(node => node.direction)
-  // Releases left such a chart to Mermaid's layout.
-  const parsed = keepsReleasedRenderer && hasGroupDirection ? undefined : read
+  const parsed = canStage ? await readSeries(page, chart, charts, isOutline) : undefined
+  const hasGroupDirection = parsed?.graph.nodes.some(node => node.direction)
   const staged = parsed && (await drawOnStage(parsed, hash, graphs => fitGraphs(graphs, canTurn, maxHeight)))
-
-  const drawAtReleasedWidth = async (): Promise<RenderedDiagram> => {
-    const compact = await drawCompact()
-    // Releases showed a diagram with incomplete rows as code, which decided what its slide hid.
-    if (compact.notice) throw new Error('%% rows must name every node in a section with a hidden slide')
-    if (!parsed || isNarrow(compact)) return compact
-    if (await wasNarrowOnStage(parsed.graph, parsed.series, canTurn)) return shrinkToColumn(staged ?? compact)
-    return staged && !isNarrow(staged) ? staged : compact
-  }
 
   const drawOversized = async (): Promise<RenderedDiagram> => {
     const compact = await drawCompact()
     // A state diagram needs a `direction` statement to be horizontal, and rows keep that direction.
     const isHorizontal = parsed?.graph.direction === 'LR' || parsed?.graph.direction === 'RL'
-    const canWrap = !keepsReleasedRenderer && (canTurn || (isHorizontal && !RE_KEEP_DIRECTION.test(source)))
+    const canWrap = canTurn || (isHorizontal && !RE_KEEP_DIRECTION.test(source))
     if (!parsed?.graph.direction) return compact
 
     const drawLarger = (minFontSize: number, wraps: boolean): Promise<RenderedDiagram | undefined> =>
@@ -209,22 +187,18 @@ async function drawDiagram(
     return isBetter ? compact : drawing
   }
 
-  const drawing = isNearHiddenSlide
-    ? await drawAtReleasedWidth()
-    : await (staged ? keepLarger(staged) : drawOversized())
+  const drawing = await (staged ? keepLarger(staged) : drawOversized())
   if (isMermaidDrawing(drawing)) return [drawing]
 
   return addUnfoldAnimation(page, chart, [addTitle(await applyStyles(page, source, drawing), heading)])
 }
 
-/** Scales Mermaid's layout, which needs less room than the stage's. Returns the first layout whose font is large enough, or else the one with the largest font. */
-async function layOutAndDraw(
-  page: BrowserPage,
-  source: string,
-  hash: string,
-  keepsReleasedRenderer?: boolean,
-): Promise<RenderedDiagram | undefined> {
-  const hasTextAbove = keepsReleasedRenderer || !usesSlideCaptions(source)
+/**
+ * Scales Mermaid's layout, which needs less room than the stage's. Returns the first layout whose font is large enough,
+ * or else the one with the largest font.
+ */
+async function layOutAndDraw(page: BrowserPage, source: string, hash: string): Promise<RenderedDiagram | undefined> {
+  const hasTextAbove = !usesSlideCaptions(source)
   let best: RenderedDiagram | undefined
   const rotated = source.replace(
     RE_FLOWCHART,
@@ -234,7 +208,7 @@ async function layOutAndDraw(
     for (const width of WRAP_WIDTHS) {
       const layout = await layOutFlowchart(page, text, width)
       if (!layout) return undefined
-      const joined = keepsReleasedRenderer ? layout : joinBrokenWords(layout, source)
+      const joined = joinBrokenWords(layout, source)
       const drawing = drawFlowchart(normalizeLayout(joined), source, hash, hasTextAbove)
       if (drawing.minFontSize >= MIN_FONT_SIZE) return drawing
       if (!best || drawing.minFontSize > best.minFontSize) best = drawing
@@ -262,14 +236,8 @@ export function normalizeLayout(layout: DiagramLayout): DiagramLayout {
     if (shape !== 'diamond') return { ...label, isWrapped: true }
     // A diamond has little room for one long line.
     const text = label.lines.join(' ')
-    const lines = wrapText(
-      text,
-      LAYOUT_FONT_SIZE,
-      FONT_WEIGHTS.box,
-      Math.sqrt(3 * LAYOUT_FONT_SIZE * measureLabel(text, LAYOUT_FONT_SIZE, FONT_WEIGHTS.box)),
-      // This layout's width decides what `slide: this, hide` hides.
-      splitAtSeparators,
-    )
+    const maxWidth = Math.sqrt(3 * LAYOUT_FONT_SIZE * measureLabel(text, LAYOUT_FONT_SIZE, FONT_WEIGHTS.box))
+    const lines = wrapText(text, LAYOUT_FONT_SIZE, FONT_WEIGHTS.box, maxWidth)
     return {
       lines,
       width: Math.max(0, ...lines.map(line => measureLabel(line, LAYOUT_FONT_SIZE, FONT_WEIGHTS.box))),

@@ -21,11 +21,6 @@ const RE_NO_LINE_START = /^(?![\p{Ps}\p{Pi}])[\p{P}\p{Lm}ぁぃぅぇぉっゃ�
 const RE_NO_LINE_END = /[\p{Ps}\p{Pi}\p{Sc}]$/u
 const wordSegmenter = new Intl.Segmenter('en', { granularity: 'word' })
 
-/** Releases up to 9d3ebe8a broke lines only here. */
-export function splitAtSeparators(text: string): string[] {
-  return text.match(RE_PIECES) ?? []
-}
-
 /** Splits text that is written without spaces, such as Chinese, Japanese or Thai, into words. */
 function splitUnspacedWords(text: string): string[] {
   if (!RE_UNSPACED_SCRIPT.test(text) || RE_HANGUL.test(text)) return [text]
@@ -39,13 +34,13 @@ function splitUnspacedWords(text: string): string[] {
 }
 
 function splitAtWords(text: string): string[] {
-  return splitAtSeparators(text).flatMap(splitUnspacedWords)
+  return (text.match(RE_PIECES) ?? []).flatMap(splitUnspacedWords)
 }
 
 /** Wraps text to `width` px, keeping `<br>` and newlines. An unbreakable piece that is wider gets its own line. */
-export function wrapText(text: string, size: number, weight: number, width: number, split = splitAtWords): string[] {
+export function wrapText(text: string, size: number, weight: number, width: number): string[] {
   const fits = (line: string) => measureLabel(line.trim(), size, weight) <= width
-  const lines = text.split(/<br[ \t]*\/?>|\n/i).flatMap(part => wrapPieces(split(part.trim()), fits))
+  const lines = text.split(/<br[ \t]*\/?>|\n/i).flatMap(part => wrapPieces(splitAtWords(part.trim()), fits))
 
   return lines.map(line => line.trim()).filter(Boolean)
 }

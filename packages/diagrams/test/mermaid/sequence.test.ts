@@ -2,7 +2,7 @@ import type { Sequence, SequenceRow } from '../../src/mermaid/sequence/parse.ts'
 import { expect, it } from 'vitest'
 import { drawSequence, drawStagedSequence } from '../../src/mermaid/sequence/draw.ts'
 import { DIAGRAM_BOX } from '../../src/mermaid/svg-utils.ts'
-import { measureLabel, splitAtSeparators, wrapText } from '../../src/mermaid/text-metrics.ts'
+import { measureLabel, wrapText } from '../../src/mermaid/text-metrics.ts'
 
 const participants = ['Browser', 'Shop', 'Bank'].map(text => ({ id: text, text }))
 function createMessage(text: string, from = 0, to = 1): SequenceRow {
@@ -73,10 +73,10 @@ it.each(['left', 'over'] as const)('keeps a note %s the first lifeline inside th
   expect(drawPair([createMessage(LONG_MESSAGE), note]).join()).not.toContain(' x="-')
 })
 
-it('keeps the page breaks of even columns, which hidden slides depend on', () => {
+it('keeps a sequence on one page if it fits with its lifelines apart', () => {
   const rows = Array.from({ length: 9 }, () => createMessage(`${LONG_MESSAGE} for the new garden`))
 
-  expect(drawPair(rows)).toHaveLength(2)
+  expect(drawPair(rows)).toHaveLength(1)
 })
 
 it.each([
@@ -97,8 +97,7 @@ it('wraps Korean at its spaces', () => {
   expect(wrapText('주방에서 재료를 확인합니다', 20, 500, 0)).toEqual(['주방에서', '재료를', '확인합니다'])
 })
 
-it('keeps the released pages of a sequence with the released line breaks', () => {
+it('splits a sequence whose wrapped Chinese messages need more than one page', () => {
   const sequence = createSequence(Array.from({ length: 8 }, () => createMessage('检查食材'.repeat(10))))
   expect(drawStagedSequence(sequence, 'hash', []).length).toBeGreaterThan(1)
-  expect(drawStagedSequence({ ...sequence, splitText: splitAtSeparators }, 'hash', [])).toHaveLength(1)
 })

@@ -98,8 +98,3 @@ it('takes the last direction outside composite states', () => {
 it('leaves an unclosed note to Mermaid', () => {
   expect(convertStateDiagram('stateDiagram-v2\n  note right of a\n  text\n  a --> b')).toBeUndefined()
 })
-
-it('keeps the released chart where its size decides what is hidden', () => {
-  expect(convertStateDiagram(NOTE_LIKE_LABEL, true)).toContain('s_b("comes next")')
-  expect(convertStateDiagram(LATE_DIRECTION, true)).toMatch(/^flowchart TB/)
-})

@@ -1,7 +1,6 @@
 import type { PartStyle } from '../styles/syntax.ts'
 import type { PageGlobals } from './index.ts'
 import { parsePaint } from '#unfold/mermaid'
-import { parseLayoutOverrides } from '../layout-overrides.ts'
 import { parseStyle, replaceColourFunctions } from '../styles/syntax.ts'
 
 export interface DiagramStyles {
@@ -58,14 +57,11 @@ export async function readStyles(source: string): Promise<DiagramStyles> {
   if (type === 'block') return readGridStyles(db)
 
   const { nodes, edges }: FlowchartData = db.getData?.() ?? { nodes: [], edges: [] }
-  const { reversed } = parseLayoutOverrides(source)
-  const getEnds = (from: string, to: string): { from: string; to: string } =>
-    reversed.some(([start, end]) => start === from && end === to) ? { from: to, to: from } : { from, to }
 
   return {
     nodes: new Map(nodes.map(node => [node.id, resolveStyle(node.cssCompiledStyles, node.cssStyles)])),
     edges: edges
       .filter(edge => edge.thickness !== 'invisible')
-      .map(edge => ({ ...getEnds(edge.start, edge.end), style: resolveStyle(edge.style) })),
+      .map(edge => ({ from: edge.start, to: edge.end, style: resolveStyle(edge.style) })),
   }
 }

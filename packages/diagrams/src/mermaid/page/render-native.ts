@@ -53,8 +53,6 @@ export interface NativeRequest {
   animation?: UnfoldAnimation
   /** Packs the diagram for a phone. */
   isNarrow: boolean
-  /** Keeps the released size, which decided what the slide hid. */
-  keepsReleasedRenderer?: boolean
 }
 
 export interface NativeDrawing {
@@ -70,7 +68,7 @@ export interface NativeDrawing {
 
 /** Renders a diagram with Mermaid in one colour scheme, as a self-contained SVG. */
 export async function renderNative(request: NativeRequest): Promise<NativeDrawing> {
-  const { source, id, scheme, animation, isNarrow, keepsReleasedRenderer } = request
+  const { source, id, scheme, animation, isNarrow } = request
   const { mermaid, measured } = globalThis as unknown as PageGlobals
   SVGTextContentElement.prototype.getComputedTextLength = measured
   const colours = getThemeColours(scheme)
@@ -91,7 +89,7 @@ export async function renderNative(request: NativeRequest): Promise<NativeDrawin
 
   // Mermaid measures a sequence's formulas in the body's font.
   document.body.style.font = source.includes('$$') ? `${NATIVE_FONT_SIZE}px ${FONT}` : ''
-  const mount = (keepsReleasedRenderer ? undefined : CHART_MOUNTS[diagramType]) ?? mountDiagram
+  const mount = CHART_MOUNTS[diagramType] ?? mountDiagram
   const svg = await mount(id, source, allSettings)
   const [title, description] = ['title', 'desc'].map(name => svg.querySelector(`:scope > ${name}`)?.textContent ?? '')
   svg.querySelectorAll(':scope > :is(title, desc)').forEach(element => element.remove())

@@ -22,16 +22,9 @@ const MAX_ATTEMPTS = 6
 const RE_HEAD = /^(\s*(?:flowchart|graph)(?:-elk)?[ \t]+)(?:LR|RL)\b/m
 const RE_FROM_BELOW = /^\s*(?:flowchart|graph)(?:-elk)?[ \t]+BT\b/m
 
-/** Makes the chart and its groups vertical, and turns legacy layout overrides into arrows. */
+/** Makes the chart and its groups vertical. */
 function makeVertical(source: string): string {
-  return source
-    .replace(RE_HEAD, '$1TB')
-    .replace(/^[ \t]*direction[ \t]+\w\w[ \t]*$/gm, '')
-    .replace(
-      /^([ \t]*)%% row (.+)$/gm,
-      (_, indent: string, ids: string) => indent + ids.trim().split(/\s+/).join(' --> '),
-    )
-    .replace(/^([ \t]*)%% (?:left|below) (\S+) (\S+)[ \t]*$/gm, '$1$2 --> $3')
+  return source.replace(RE_HEAD, '$1TB').replace(/^[ \t]*direction[ \t]+\w\w[ \t]*$/gm, '')
 }
 
 export function getLayoutWidth({ nodes, groups, edges }: DiagramLayout): number {

@@ -15,9 +15,7 @@ export interface GroupTree {
 
 /** Parses `%% rows a b | c | d e` comments. Several comments are concatenated. */
 export function parseRows(source: string, name: RowsDirective = 'rows'): Rows {
-  // `upright` is the released name.
-  const pattern = name === 'portrait' ? '(?:portrait|upright)' : name
-  return [...source.matchAll(new RegExp(`^\\s*%% ${pattern}[ \\t]+(\\S.*)$`, 'gm'))]
+  return [...source.matchAll(new RegExp(`^\\s*%% ${name}[ \\t]+(\\S.*)$`, 'gm'))]
     .flatMap(([, rows]) => rows!.split('|'))
     .map(row => row.trim().split(/\s+/).filter(Boolean))
     .filter(row => row.length > 0)

@@ -12,7 +12,7 @@ const MAX_COLUMN_WIDTH = 300
 export const head = { padding: 9, symbol: 22 }
 
 /** Column positions for one font size. */
-export interface SequenceColumns extends Pick<Sequence, 'splitText'> {
+export interface SequenceColumns {
   fontSize: number
   width: number
   edges: number[]
@@ -30,7 +30,7 @@ export function isSymbol(name: string | undefined): name is SymbolName {
 
 /** Gives columns equal widths unless a name needs more. `maxWidth` is the total, in px. */
 export function layOutColumns(
-  { participants, rows, splitText }: Sequence,
+  { participants, rows }: Sequence,
   type: number,
   maxWidth: number = DIAGRAM_BOX.width,
   maxColumnWidth = MAX_COLUMN_WIDTH,
@@ -62,7 +62,7 @@ export function layOutColumns(
   const spare = (room - shares.reduce((sum, width) => sum + width, 0)) / shares.length
   const edges = shares.reduce((out, width) => [...out, out.at(-1)! + width + spare], [left])
   const heads = participants.map(({ text }, i) =>
-    wrapText(text, type, FONT_WEIGHTS.box, edges[i + 1]! - edges[i]! - 8 - 2 * head.padding, splitText),
+    wrapText(text, type, FONT_WEIGHTS.box, edges[i + 1]! - edges[i]! - 8 - 2 * head.padding),
   )
   const headHeight =
     Math.max(
@@ -77,7 +77,6 @@ export function layOutColumns(
     headerLines: heads,
     headerHeight: headHeight,
     top: participants.some(({ box }) => box?.name) ? type * 1.6 : 0,
-    splitText,
   }
 }
 
@@ -92,7 +91,7 @@ export function measureStagedHeader({
 /** Wraps a row's text. A message wraps at its arrow's length, and may overhang a short arrow. */
 export function wrapRowText(
   row: SequenceRow,
-  { fontSize: type, width, edges, centres: middles, spacing, splitText }: SequenceColumns,
+  { fontSize: type, width, edges, centres: middles, spacing }: SequenceColumns,
 ): string[] {
   if (row.kind === 'message') {
     const [start, end] = [middles[row.from]!, middles[row.to]!]
@@ -104,7 +103,6 @@ export function wrapRowText(
       row.from === row.to
         ? Math.max(width - start, start) - (spacing === undefined ? 34 : 50)
         : Math.min(free - 8, Math.max(Math.abs(end - start) - 20, 190)),
-      splitText,
     )
   }
   if (row.kind === 'note') {
@@ -114,7 +112,7 @@ export function wrapRowText(
         : row.side === 'left'
           ? middles[row.from]! - (middles[row.from - 1] ?? 0)
           : (middles[row.from + 1] ?? width) - middles[row.from]!
-    return wrapText(row.text, type * 0.9, FONT_WEIGHTS.words, room - 30, splitText)
+    return wrapText(row.text, type * 0.9, FONT_WEIGHTS.words, room - 30)
   }
   return []
 }

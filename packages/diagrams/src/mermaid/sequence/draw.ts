@@ -99,17 +99,15 @@ export function drawStagedSequence(
   maxHeight?: number,
 ): RenderedDiagram[] {
   const createColumns = (size: number) => ({ ...layOutColumns(sequence, size, STAGE.width, Infinity), spacing: 0 })
-
-  // Even columns decide the page breaks, because those decide what `slide: this, hide` covers.
-  const pages = drawSequence(sequence, hash, steps, createColumns)
-  const even = fitOnStage(sequence, STAGE_SIZES, createColumns)
-  if (pages.length > 1 && !even) return pages
+  const createSpreadColumns = (size: number) => spreadLifelines(sequence.rows, createColumns(size))
 
   const lower = maxHeight ? STAGE_SIZES.map(([size]): [number, number] => [size, maxHeight]) : []
   const columns =
-    fitOnStage(sequence, [...lower, ...STAGE_SIZES], size => spreadLifelines(sequence.rows, createColumns(size))) ??
-    even
-  return columns ? [drawSequencePage(sequence, columns, hash, steps)] : pages
+    fitOnStage(sequence, [...lower, ...STAGE_SIZES], createSpreadColumns) ??
+    fitOnStage(sequence, STAGE_SIZES, createColumns)
+
+  if (!columns) return drawSequence(sequence, hash, steps, createColumns)
+  return [drawSequencePage(sequence, columns, hash, steps)]
 }
 
 /** Draws one page of a sequence diagram. */

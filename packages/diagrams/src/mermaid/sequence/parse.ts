@@ -36,8 +36,6 @@ export interface Sequence {
   description: string
   participants: Participant[]
   rows: SequenceRow[]
-  /** Where lines may break. With `slide: this, hide`, they break as released, so that no row moves to a public page. */
-  splitText?: (text: string) => string[]
 }
 
 export function isSequence(source: string): boolean {

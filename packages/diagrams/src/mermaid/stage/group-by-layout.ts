@@ -6,7 +6,7 @@ import { placeFlowcharts } from './place-flowchart.ts'
 const TRIAL_SIZES = { fontSize: 20, textWidth: 200, isEven: true }
 
 /** Equal for any two grids, and for flowcharts with the same nodes in the same groups. */
-export function describeNodes({ nodes, direction }: Graph): string {
+function describeNodes({ nodes, direction }: Graph): string {
   const places = nodes.map(node => [node.id, node.parent, node.direction])
   return direction ? JSON.stringify([direction, places.sort()]) : 'grid'
 }

@@ -209,7 +209,7 @@ function createElkGraph(chart: Chart, paddings: Map<string, number[]>): ElkNode 
     }
     // Sharing both a trunk and a head would suggest connections that don't exist. Different heads would overprint.
     const canShare = versions.every((edge, at) => {
-      if (edge && !edge.isInvisible && !isOneWay(edge) && !series[0]!.joinsTwoWayLinks) return false
+      if (edge && !edge.isInvisible && !isOneWay(edge)) return false
       const others = edge ? forward.filter(other => other !== link && other.versions[at]) : []
       return !others.some(other => other.from === from) || !others.some(other => other.to === to)
     })

@@ -42,8 +42,6 @@ export interface Graph {
   hasSubtitles: boolean
   /** The subtitles are whole sentences, so each box has its own height. */
   hasDescriptions?: boolean
-  /** Lets any link share a trunk. Only for measuring what release 9d3ebe8a drew. */
-  joinsTwoWayLinks?: boolean
   nodes: GraphNode[]
   edges: GraphEdge[]
 }

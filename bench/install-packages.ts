@@ -8,7 +8,7 @@ import { projectRoot, resolveProjectPath } from '#base/paths'
 import { withTemporaryFolder } from '../packages/cli/src/safe-write/temporary-folder.ts'
 import { linkDependencies } from '../packages/cli/test/link-dependencies.ts'
 
-export const PREVIOUS_RELEASE = { version: '0.13.0', commit: '1e67caa1c' }
+export const PREVIOUS_RELEASE = { version: '0.14.0', commit: 'b3122cf85' }
 
 /** Unlike a ratio to a peer, this one is the same on every machine. */
 export const MAX_RELEASE_RATIO = 1.15

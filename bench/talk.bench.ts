@@ -5,13 +5,9 @@ import { join } from 'node:path'
 import { projectRoot, resolveProjectPath } from '#base/paths'
 import { linkDependencies } from '../packages/cli/test/link-dependencies.ts'
 import { measureRun, runNamedRows } from './compare-commands.ts'
-import { checkOutCommit } from './install-packages.ts'
+import { checkOutCommit, MAX_RELEASE_RATIO, PREVIOUS_RELEASE } from './install-packages.ts'
 import { reportRatio } from './report.ts'
 
-/** Version 0.12.0, which simulated every scene twice. */
-const BASELINE_COMMIT = '26d7e17d'
-
-const MAX_FIRST_EXPORT_RATIO = 0.8
 const MAX_EXPORT_RATIO = 0.8
 const MAX_UNCHANGED_RATIO = 0.2
 const MAX_EDITED_RATIO = 0.7
@@ -30,9 +26,10 @@ function measureFirstExport(clone: string, createClone: (folder: string) => void
 }
 
 async function compareFirstExports(folder: string): Promise<void> {
+  const { version, commit } = PREVIOUS_RELEASE
   const current = await measureFirstExport(join(folder, 'clone'), copyClone)
-  const baseline = await measureFirstExport(join(folder, 'baseline'), clone => checkOutCommit(BASELINE_COMMIT, clone))
-  reportRatio('First export with empty caches, relative to 0.12.0', [current, baseline], MAX_FIRST_EXPORT_RATIO)
+  const baseline = await measureFirstExport(join(folder, 'baseline'), clone => checkOutCommit(commit, clone))
+  reportRatio(`First export with empty caches, relative to ${version}`, [current, baseline], MAX_RELEASE_RATIO)
 }
 
 function editTitle(article: string): void {

@@ -28,7 +28,6 @@ export type { DiagnosticCode } from './src/model/diagnostic-codes.ts'
 export { DIAGNOSTIC_CODES } from './src/model/diagnostic-codes.ts'
 export type { Diagnostic } from './src/model/diagnostics.ts'
 export { ArticleError, formatDiagnostic } from './src/model/diagnostics.ts'
-export type { HiddenParts } from './src/model/hidden-parts.ts'
 export type { Illustration } from './src/model/illustration-types.ts'
 export type {
   DrawingLabel,

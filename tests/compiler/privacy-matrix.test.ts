@@ -252,17 +252,17 @@ it.each([
 })
 
 it.each(['paragraph', 'list', 'table', 'code', 'quiz', 'exercise', 'footnote', 'drawing'] as const)(
-  'slide: this, hide keeps a slide with a %s out of every output',
+  'a hidden range keeps a slide with a %s out of every output',
   name => {
     const block = fill(BLOCKS[name], 'ZQ')
-    const fragment = `<!-- slide: break -->\n\n<!-- slide: this, hide -->\n${block}\n\n<!-- answer: ZQ -->`
+    const fragment = `<!-- slide: break -->\n\n<!-- slide: hide start -->\n${block}\n\n<!-- answer: ZQ -->\n\n<!-- slide: hide end -->`
     const { deck, texts, exercises, omitted } = render(createArticle(fragment))
     expect(findLeaks({ ...texts, exercises, omitted, deck: deck.text })).toEqual([])
   },
 )
 
-describe.each(['hide', 'hide only'])('slide: this, %s', directive => {
-  const marker = `<!-- slide: this, ${directive} -->`
+describe('a hidden section', () => {
+  const marker = '<!-- slide: hide -->'
 
   it.each(['', 'ZQ leads in.\n\n'])('hides all of an included file: %j', lead => {
     const long = `# ZQ\n\n${'- ZQ item\n'.repeat(30)}\n## ZQ next\n\nZQ ends.\n`
@@ -281,9 +281,8 @@ describe.each(['hide', 'hide only'])('slide: this, %s', directive => {
     const source = createArticle(
       `## Answer\n\n${marker}\n\n${block}\n\n## Demo\n\n\`\`\`scene\nkubectl apply -f 'my app.yaml'\n\`\`\``,
     )
-    expect(() => render(source, { 'manifest.md': '```yaml title="my app.yaml"\na: ZQ\n```' })).toThrow(
-      'the scene would publish "my app.yaml", which is private',
-    )
+    const { deck, texts } = render(source, { 'manifest.md': '```yaml title="my app.yaml"\na: ZQ\n```' })
+    expect(findLeaks({ ...texts, deck: deck.text, input: JSON.stringify(deck.slides) })).toEqual([])
   })
 })
 

@@ -76,12 +76,12 @@ function findMissingWords(expected: string[], found: string[]): string[] {
   })
 }
 
-describe('a hidden slide', () => {
+describe('a hidden range', () => {
   it('is excluded from the reading view, unlike the rest of its section', () => {
     const long = (word: string) => `${word} `.repeat(70).trim()
     const words = getPageWords(
       `## A\n\n${long('one')}\n\n| a |\n| - |\n| b |\n\n` +
-        `<!-- slide: this, hide -->\n\n${long('secret')}\n\n\`\`\`js\nf()\n\`\`\``,
+        `<!-- slide: hide start -->\n\n${long('secret')}\n\n\`\`\`js\nf()\n\`\`\`\n\n<!-- slide: hide end -->`,
       { file: 'a.md' },
     ).join(' ')
     expect(words).toContain('one')

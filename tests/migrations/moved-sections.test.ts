@@ -2,13 +2,13 @@
 import { parseSync } from '@slidev/parser'
 import { describe, expect, it } from 'vitest'
 import { projectRoot } from '#base/paths'
-import { collectAssetRequests, compile } from '#compiler'
+import { buildReadingView, compile } from '#compiler'
 import talk from '../../deck.config.ts'
 import { removeChecksums } from '../../packages/cli/src/deck/deck-checksum.ts'
-import { assertStillHidden } from '../../packages/cli/src/deck/merge/assert-still-hidden.ts'
+import { assertStillHidden } from '../../packages/cli/src/migrations/assert-still-hidden.ts'
 import { hashSections } from '../../packages/cli/src/deck/merge/hash-sections.ts'
 import { listHiddenText } from '../../packages/cli/src/deck/merge/hidden-text.ts'
-import { hideSplitSection } from '../../packages/cli/src/deck/merge/hide-split-slide.ts'
+import { hideSplitSection } from '../../packages/cli/src/migrations/hide-split-slide.ts'
 import { readMergeBase } from '../../packages/cli/src/deck/merge/merge-base.ts'
 import { addPartChecksums, mergeDecks } from '../../packages/cli/src/deck/merge/merge-decks.ts'
 import { FIXTURES, readText } from '../talk/create-clone.ts'
@@ -117,13 +117,12 @@ describe.each(talk.decks)('in $article', ({ article }) => {
   const RE_CASE = /^.*Platform9.*Platform9.*$/m
 
   function listSectionIds(edited: string): string[] {
-    return collectAssetRequests(hideSplitSection(edited, article, article), article).sectionIds
+    return buildReadingView(hideSplitSection(edited, article, article), { file: article }).passages.map(({ id }) => id)
   }
 
   it.each([
     ['slide: hide', RE_PARENT, '\n<!-- slide: hide -->\n$&'],
     ['slide: skip', RE_PARENT, '\n<!-- slide: skip -->\n$&'],
-    ['slide: this, hide', RE_PARENT, '\n<!-- slide: this, hide -->\n$&'],
     ['a range', RE_PARENT, '\n<!-- slide: hide start -->\n$&\n<!-- slide: hide end -->\n'],
     ['a comment around a case', RE_CASE, '%% $& %%'],
   ])('hides the market cases with %s', (_, pattern, marked) => {

@@ -2,12 +2,9 @@ import type { Article } from './model/article.ts'
 import type { TextLookup } from './model/compile-options.ts'
 import type { SlideConfig } from './model/deck-config.ts'
 import type { InputSource } from './model/directive.ts'
-import type { CaptionTarget } from './transform/caption-targets.ts'
-import { getHeadingId } from './model/headings.ts'
 import { getIllustrationKey } from './model/illustration-types.ts'
 import { reportInlineLimits } from './parse/markdown/inline-limits.ts'
 import { readArticle } from './parse/read-article.ts'
-import { listCaptionTargets } from './transform/caption-targets.ts'
 import { extractDirectives } from './transform/directives/extract-directives.ts'
 import { findDiagrams } from './transform/images/replace-diagrams.ts'
 
@@ -30,22 +27,9 @@ export interface AssetRequests {
   diagrams: { source: string; line: number }[]
   /** The paths after `slide: file`. */
   customSlides: string[]
-  /** The lists after `slide: captions for`. */
-  captionTargets: CaptionTarget[]
-  /** Of the headings with public content, in order. */
-  sectionIds: string[]
   language?: string
   /** The site URL from the frontmatter. */
   site?: string
-}
-
-function listSectionIds({ tree }: Article): string[] {
-  const blocks = tree.children.filter(({ data }) => !data?.private)
-
-  return blocks.flatMap((block, index) => {
-    const hasContent = index + 1 < blocks.length && blocks[index + 1]!.type !== 'heading'
-    return block.type === 'heading' && hasContent ? getHeadingId(block) : []
-  })
 }
 
 /** @throws {ArticleError} for an article that can't be read. */
@@ -66,8 +50,6 @@ export function listAssetRequests(parsed: Article, source: string): AssetRequest
     requests,
     diagrams: findDiagrams(article),
     customSlides,
-    captionTargets: listCaptionTargets(article),
-    sectionIds: listSectionIds(article),
     language: meta.language,
     site: meta.site,
   }

@@ -2,15 +2,12 @@ import type { CompileOptions } from './model/compile-options.ts'
 import type { OutlinePassage } from './model/outline-passage.ts'
 import type { ReadingView } from './output/reading-view/create-reading-view.ts'
 import type { HtmlRenderOptions } from './output/reading-view/render-html.ts'
-import { findHiddenParts } from './compat/find-hidden-parts.ts'
-import { removeHiddenOpenings } from './compat/remove-hidden-config.ts'
-import { removeHiddenParts } from './compat/remove-hidden-parts.ts'
 import { findNodes } from './model/tree.ts'
 import { createReadingView } from './output/reading-view/create-reading-view.ts'
 import { readArticle } from './parse/read-article.ts'
 import { resolveBlockLanguage } from './text/code/resolve-language.ts'
 import { adaptArticle } from './transform/adaptation/adapt-article.ts'
-import { removeMismatchedCaptions } from './transform/caption-targets.ts'
+import { resolveCaptionTargets } from './transform/caption-targets.ts'
 import { trackPhotos } from './transform/images/track-photos.ts'
 import { joinCjkLines } from './transform/join-cjk-lines.ts'
 import { normalizeArticle } from './transform/normalize-article.ts'
@@ -18,8 +15,8 @@ import { normalizeArticle } from './transform/normalize-article.ts'
 export interface ReadingOptions
   extends
     Omit<HtmlRenderOptions, 'resolveAnchor'>,
-    Pick<CompileOptions, 'file' | 'language' | 'deckConfig' | 'base' | 'defaults' | 'diagrams'>,
-    Pick<CompileOptions, 'findImage' | 'findText' | 'findFont' | 'hiddenParts'> {
+    Pick<CompileOptions, 'file' | 'language' | 'deckConfig' | 'base' | 'diagrams'>,
+    Pick<CompileOptions, 'findImage' | 'findText'> {
   /** The pictures and quizzes of an outline that cites the article. */
   outlinePassages?: readonly OutlinePassage[]
 }
@@ -42,11 +39,8 @@ export function buildReadingView(source: string, options: ReadingOptions): Readi
   const photos = trackPhotos(findImage)
   const normalized = normalizeArticle(original, { language, findImage: photos.findImage, diagrams })
   const adapted = adaptArticle(normalized, language, options)
-  const hiddenParts = findHiddenParts(source, adapted.article, options)
-  const captioned = removeMismatchedCaptions(adapted.article, adapted.deckConfig)
-  const publicText = removeHiddenParts(captioned, hiddenParts, 'text')
-  const article = joinCjkLines(photos.addToDrawings(publicText, photos.listPaths(publicText)), language)
-  const deckConfig = removeHiddenOpenings(adapted.deckConfig, hiddenParts)
+  const captioned = resolveCaptionTargets(adapted.article, adapted.deckConfig)
+  const article = joinCjkLines(photos.addToDrawings(captioned, photos.listPaths(captioned)), language)
 
-  return createReadingView({ article, language, deckConfig, outlinePassages }, options)
+  return createReadingView({ article, language, deckConfig: adapted.deckConfig, outlinePassages }, options)
 }

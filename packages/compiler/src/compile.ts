@@ -3,11 +3,7 @@ import type { LayoutHooks } from './layout/lay-out-deck.ts'
 import type { DeckContext } from './layout/slides/create-slide.ts'
 import type { Article } from './model/article.ts'
 import type { CompileOptions } from './model/compile-options.ts'
-import type { DeckEntry } from './model/deck-config.ts'
 import type { Deck } from './model/deck.ts'
-import { findHiddenParts, hidesEnding } from './compat/find-hidden-parts.ts'
-import { removeHiddenConfig } from './compat/remove-hidden-config.ts'
-import { removeHiddenParts } from './compat/remove-hidden-parts.ts'
 import { checkSlideOptions } from './layout/check-slide-options.ts'
 import { layOutDeck } from './layout/lay-out-deck.ts'
 import { rotateSectionCache } from './layout/section-cache.ts'
@@ -20,7 +16,7 @@ import { reportInlineLimits } from './parse/markdown/inline-limits.ts'
 import { readArticle } from './parse/read-article.ts'
 import { guessLanguage } from './text/prose/guess-language.ts'
 import { adaptArticle, adaptIllustrations } from './transform/adaptation/adapt-article.ts'
-import { removeMismatchedCaptions } from './transform/caption-targets.ts'
+import { resolveCaptionTargets } from './transform/caption-targets.ts'
 import { allowPhotos } from './transform/images/photo-lookup.ts'
 import { trackPhotos } from './transform/images/track-photos.ts'
 import { normalizeArticle } from './transform/normalize-article.ts'
@@ -29,9 +25,7 @@ import { normalizeArticle } from './transform/normalize-article.ts'
  * Compiles an article to a Slidev deck and verifies that Slidev parses it as intended.
  * @throws {ArticleError} with the file, the line and a suggested fix
  */
-export function compile(source: string, { plan, ...rest }: CompileOptions & { plan?: DeckEntry }): Deck {
-  // `plan` is the released name.
-  const options = { deckConfig: plan, ...rest }
+export function compile(source: string, options: CompileOptions): Deck {
   const { deck: deckConfig, problems = [] } = options.deckConfig ? checkSlideOptions(options.deckConfig) : {}
   const hooks = options.base ? {} : { prepareArticle: assertStandalone }
   const deck = compileWithHooks(source, { ...options, deckConfig }, hooks)
@@ -72,26 +66,17 @@ export function compileWithHooks(source: string, options: CompileOptions, hooks:
   const adapted = adaptArticle(normalized, language, options)
   const illustrations = adaptIllustrations(options.illustrations ?? new Map(), adapted.article, adapted.hiddenIds)
 
-  const hiddenParts = findHiddenParts(source, adapted.article, { ...options, isOutline: Boolean(hooks.createSlides) })
-  const captioned = removeMismatchedCaptions(adapted.article, adapted.deckConfig)
-  const slideText = removeHiddenParts(captioned, hiddenParts, 'deck')
-  const publicText = removeHiddenParts(captioned, hiddenParts, 'text')
-  const photoPaths = photos.listPaths(publicText)
-  const article = photos.addToDrawings(slideText, photoPaths)
-  const context: DeckContext = {
-    article,
-    language,
-    ...removeHiddenConfig({ deckConfig: adapted.deckConfig, illustrations }, hiddenParts),
-  }
+  const captioned = resolveCaptionTargets(adapted.article, adapted.deckConfig)
+  const photoPaths = photos.listPaths(captioned)
+  const article = photos.addToDrawings(captioned, photoPaths)
+  const context: DeckContext = { article, language, deckConfig: adapted.deckConfig, illustrations }
 
   const frontMatterImages = trackFrontMatterImages(article, findImage && allowPhotos(findImage, photoPaths))
-  const hasCitation = hidesEnding(adapted.article) ? undefined : hooks.hasCitation
-  const layout = layOutDeck(context, { ...options, findImage: frontMatterImages.find }, { ...hooks, hasCitation })
+  const layout = layOutDeck(context, { ...options, findImage: frontMatterImages.find }, hooks)
   reportTemplateVariables(layout.slides, article, source)
 
-  const fullText = publicText === slideText ? article : photos.addToDrawings(publicText, photoPaths)
-  const deck = createDeck(layout, context, options, { source, article: original, fullText })
-  return { ...deck, isLanguageGuessed, hiddenParts, remoteImages: [...frontMatterImages.missing, ...deck.remoteImages] }
+  const deck = createDeck(layout, context, options, { source, article: original })
+  return { ...deck, isLanguageGuessed, remoteImages: [...frontMatterImages.missing, ...deck.remoteImages] }
 }
 
 function resolveLanguage(article: Article, options: CompileOptions): Pick<Deck, 'language' | 'isLanguageGuessed'> {

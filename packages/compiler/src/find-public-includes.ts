@@ -1,9 +1,7 @@
 import type { Root, RootContent } from 'mdast'
-import type { HidingOptions } from './compat/find-hidden-parts.ts'
+import type { CompileOptions } from './model/compile-options.ts'
 import type { NamedFile } from './parse/includes/list-named-files.ts'
 import { visit } from 'unist-util-visit'
-import { findHiddenParts } from './compat/find-hidden-parts.ts'
-import { removeHiddenParts } from './compat/remove-hidden-parts.ts'
 import { getStartLine } from './model/nodes.ts'
 import { listNamedFiles } from './parse/includes/list-named-files.ts'
 import { readArticle } from './parse/read-article.ts'
@@ -31,11 +29,12 @@ function listAddresses(block: RootContent): string[] {
  * Finds the includes in an article's public text.
  * @throws {ArticleError} for an article that can't be read
  */
-export function findPublicIncludes(source: string, options: HidingOptions): PublicIncludes {
-  const whole = extractDirectives(readArticle(source, options.file, options.findText))
-  const article = removeHiddenParts(whole, findHiddenParts(source, whole, options), 'text')
-  // Of a hidden file, a heading can stay for the sections after it.
-  const blocks = listPublicBlocks(article).filter(({ data }) => !data?.hasNoSlide)
+export function findPublicIncludes(
+  source: string,
+  { file, findText }: Pick<CompileOptions, 'file' | 'findText'>,
+): PublicIncludes {
+  const article = extractDirectives(readArticle(source, file, findText))
+  const blocks = listPublicBlocks(article)
 
   const texts = article.directives.flatMap(({ code }) => code ?? [])
   visit({ type: 'root', children: blocks } satisfies Root, node => {

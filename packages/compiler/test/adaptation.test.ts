@@ -85,17 +85,6 @@ describe('hide', () => {
     expect(deck.text).toContain('Alpha leads to the last topic.')
   })
 
-  it('also hides the sections that an ID once covered, unless show names them', () => {
-    const base = { ...options.base, formerSections: { two: ['one'] } }
-    const { deck, reading, ids, warnings } = adapt('hide: [two]', '', { base })
-
-    expect({ ids, warnings }).toEqual({ ids: 'cover recap end appendix', warnings: [] })
-    expect(JSON.stringify(reading.passages)).not.toMatch(/Alpha|Beta/)
-    expect(deck.notices).toMatchObject([{ line: 3, message: expect.stringContaining('add show: [alpha, beta]') }])
-    expect(adapt('hide: [two]\nshow: [beta]', '', { base }).ids).toBe('cover beta recap end appendix')
-    expect(adapt('hide: [two, beta]\nshow: [beta]', '', { base }).ids).toBe('cover recap end appendix')
-  })
-
   it('prefers a current section to a renamed ID', () => {
     expect(adapt('hide: [one]').ids).toBe('cover gamma recap end appendix')
   })
@@ -189,7 +178,6 @@ describe('inserted sections', () => {
     `## Draft {.hidden}\n\n${section('### Part', 'beta', 'SECRET')}`,
     '%%\n\n## Draft\n\nSECRET\n\n%%',
     '### B\n\nB.\n\n#### C\n\nC.\n\n##### D\n\n<!-- slide: hide -->\n\n###### E\n\nSECRET',
-    '## Draft\n\n<!-- slide: this, hide -->\n\nSECRET',
   ])('keep private content private, and hide none of the talk: %j', text => {
     const { deck, reading, ids } = adapt('', section('## A', 'alpha') + text)
     expect(deck.text + JSON.stringify(reading.passages)).not.toContain('SECRET')

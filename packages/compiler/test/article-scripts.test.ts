@@ -125,8 +125,8 @@ describe('placement', () => {
     expect(parsed.flatMap(({ note }, index) => (note?.includes('ZQ') ? index : []))).toEqual([1])
   })
 
-  it.each(['hide', 'this, hide'])('leaves out the script of a section with slide: %s', directive => {
-    const hidden = `## Newts\n\n<!-- slide: ${directive} -->\n\n<!-- script: ZQ -->\n\nNewts swim.`
+  it('leaves out the script of a hidden section', () => {
+    const hidden = `## Newts\n\n<!-- slide: hide -->\n\n<!-- script: ZQ -->\n\nNewts swim.`
     const deck = compileText(`${FLAG}## Frogs\n\nFrogs jump.\n\n${hidden}\n\n## Toads\n\nToads walk.\n`)
 
     expect(deck.text).not.toMatch(/ZQ|Newts/)

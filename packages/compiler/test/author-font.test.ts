@@ -1,11 +1,7 @@
 import type { FontLookup } from '../src/model/branding.ts'
 import { expect, it } from 'vitest'
-import { buildReadingView } from '../src/build-reading-view.ts'
 import { compile } from '../src/compile.ts'
 import { measureInAuthorFont, withAuthorFont } from '../src/text/measure/author-font.ts'
-import hiddenByRelease from './hidden-by-8beba6ae.json' with { type: 'json' }
-import { createHidingArticle, listMarkers } from './hiding-articles.ts'
-import { sampleCases } from './sweep.ts'
 
 /** Every character of `0.9.ttf` is 0.9 em wide. Inter's are about 0.5. */
 const findFont: FontLookup = file => [{ file, weight: '400', measure: () => Number.parseFloat(file) }]
@@ -36,27 +32,4 @@ it('measures each weight in the face that a browser picks', () => {
   const measureAll = () => [400, 500, 560, 640].map(weight => measureInAuthorFont(0x61, weight))
   expect(withAuthorFont([...faces, italic], measureAll)).toEqual([400, 400, 700, 700])
   expect(measureInAuthorFont(0x61, 400)).toBeUndefined()
-})
-
-it.each(['0.9.ttf', '0.3.ttf'])('keeps hidden in %s everything that release 8beba6ae hid', font => {
-  const leaks = sampleCases([...hiddenByRelease.entries()]).flatMap(([seed, markers]) => {
-    const { publicBlocks } = compile(createHidingArticle(seed).replace('wide.ttf', font), getOptions(font))
-    const shown = listMarkers(JSON.stringify(publicBlocks, (key, value) => (key === 'data' ? undefined : value)))
-    return shown.filter(marker => markers.split(' ').includes(marker)).map(marker => `${seed}: ${marker}`)
-  })
-  expect(leaks).toEqual([])
-})
-
-it.each(['hide', 'hide only'])('hides all of a list that only the font splits, with %s', directive => {
-  const source = createList(9).replace('- ', `<!-- slide: this, ${directive} -->\n\n- `)
-  expect(listMarkers(compile(source, getOptions('0.9.ttf')).text)).toEqual([])
-  expect(listMarkers(JSON.stringify(buildReadingView(source, getOptions('0.9.ttf'))))).toEqual([])
-})
-
-it('leaves the same text out of the reading view as out of the slides', () => {
-  const source = createList(24).replace('- ', '<!-- slide: this 2, hide only -->\n\n- ')
-  const options = getOptions('0.9.ttf')
-  const onSlides = listMarkers(compile(source, options).text)
-  expect(onSlides).not.toEqual(listMarkers(compile(source, getOptions('Georgia')).text))
-  expect(listMarkers(JSON.stringify(buildReadingView(source, options)))).toEqual(onSlides)
 })

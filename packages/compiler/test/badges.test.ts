@@ -36,15 +36,6 @@ it.each([
   expect(compileSection(`![A](${url})\n\nText.`)).toMatchObject({ remoteImages: [], warnings: [] })
 })
 
-it.each([
-  'Secret one.\n\nIMAGE\n\nIMAGE\n\nSecret two.\n\n<!-- slide: this, hide -->',
-  'Text.\n\n## Setts\n\n<!-- slide: this, hide only -->\n\n---\n\nIMAGE',
-])('keeps hidden what %j hid when its image was taken for a badge', markdown => {
-  const deck = compileSection(markdown.replaceAll('IMAGE', '![Secret](https://example.org/badger.jpg)'))
-  expect(deck.text + JSON.stringify(deck.publicBlocks)).not.toContain('Secret')
-  expect(deck.remoteImages).toEqual([])
-})
-
 const BADGE = '[![Build](https://img.shields.io/a.svg)](https://example.org/ci)'
 
 it.each([

@@ -47,15 +47,45 @@ it('doesn’t publish a list that is a speaker note', () => {
   expect(slides.filter(({ frontmatter }) => frontmatter.captions)).toEqual([])
 })
 
+it('shows a list for its own picture without a message', () => {
+  const { slides, warnings, notices } = compileSection(`<!-- slide: captions for Keys -->\n\n${LIST}`)
+  expect([...warnings, ...notices]).toEqual([])
+  expect(slides[0]!.frontmatter.captions).toHaveLength(3)
+})
+
 it.each([
-  ['Keys', true],
-  ['Keys/members', false],
-  ['Locks', false],
-])('shows a list for %s only under that picture', (id, isShown) => {
-  const { slides, warnings, notices } = compileSection(`<!-- slide: captions for ${id} -->\n\n${LIST}`)
+  ['Keys/members', 3, ['One key.', 'Back it up.', 'Restore it.']],
+  ['Locks', 2, ['One key.', 'Back it up. Restore it.']],
+  ['Locks', 4, ['One key.', 'Back it up.', 'Restore it.', '']],
+])('keeps the captions for %s under another picture of %i steps, with one warning', (id, count, captions) => {
+  const illustration = { markup: '<Keys />', captionCounts: [count] }
+  const { slides, warnings } = compileSection(`<!-- slide: captions for ${id} -->\n\n${LIST}`, illustration)
+
+  expect(warnings).toEqual(['9 picture-changed'])
+  expect(slides.map(({ frontmatter }) => frontmatter.captions)).toEqual([captions])
+  expect(slides[0]!.note).toContain('Ask who has a backup.')
+  expect(slides[0]!.content).not.toContain('Ask who')
+})
+
+it('leaves out the list for another picture if the slide has one for its own', () => {
+  const lists = `<!-- slide: captions for Locks -->\n\n- A lock.\n\n<!-- slide: captions for Keys -->\n\n${LIST}`
+  const { slides, warnings, notices } = compileSection(lists)
+
   expect(warnings).toEqual([])
-  expect(slides.map(({ raw }) => raw.includes('Restore it.'))).toEqual([isShown])
-  expect(notices.some(({ message }) => message.includes(`for ${id} are left out`))).toBe(!isShown)
+  expect(notices).toMatchObject([{ line: 9, message: expect.stringContaining('for Locks are left out') }])
+  expect(slides[0]!.raw).not.toContain('A lock.')
+})
+
+it('leaves out the extended talk’s list if the config gives its slide another picture', () => {
+  const { text, warnings } = compile('---\nextends: kubernetes\n---\n', {
+    file: 'a.md',
+    base: { file: 'talk.md', source: `# T\n\n## Keys\n\nText.\n\n<!-- slide: captions for Locks -->\n\n${LIST}\n` },
+    deckConfig: { article: 'a.md', language: 'en', output: 'slides.md', slides: { keys: { component: 'Keys' } } },
+    illustrations: new Map([['keys', { markup: '<Keys />', captionCounts: [3] }]]),
+  })
+
+  expect(warnings).toEqual([])
+  expect(text).not.toContain('Restore it.')
 })
 
 it('warns about "for" without an ID', () => {

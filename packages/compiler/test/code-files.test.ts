@@ -90,9 +90,6 @@ describe('a fence that names a file', () => {
   it.each([
     (block: string) => `<!-- slide: hide -->\n\n${block}`,
     (block: string) => `<!-- slide: hide start -->\n\n${block}\n\n<!-- slide: hide end -->`,
-    (block: string) => `<!-- slide: this, hide -->\n\n${block}`,
-    (block: string) => `<!-- slide: this, hide only -->\n\nText.\n\n${block}`,
-    (block: string) => `<!-- slide: this, hide -->\n\nText.\n\n${block}`,
     (block: string) => block.replace(/go (file=.*)/, '{r, echo=FALSE, $1}'),
   ])('is neither published nor reported if it is private: %#', hide => {
     const createSource = (file: string) =>

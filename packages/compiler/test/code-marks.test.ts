@@ -200,16 +200,6 @@ describe('code that is split or shortened', () => {
         .match(/More words/g),
     ).toHaveLength(24)
   })
-
-  it('keeps them beside a hidden part', () => {
-    const lines = ['// [!code highlight]', ...LONG_LINES.with(38, 'call39() // [!code ++]')]
-    const source = `<!-- slide: this 1, hide only -->\n\n${fence('js showLineNumbers', lines.join('\n'))}`
-    const shown = listFences(source).flatMap(describeLines)
-
-    expect(shown.join()).not.toContain('call1()')
-    expect(shown.slice(-2)).toEqual(['39 + call39()', '40 call40()'])
-    expect(shown[0]).toMatch(/^(\d+) call\1\(\)$/)
-  })
 })
 
 it.each([`${fence('js')}\n{: .line-numbers data-line="2"}`, fence('{#sum .js .numberLines hl_lines="2"}')])(

@@ -17,7 +17,7 @@ export function listPlacedContent(slides: Slide[]): PlacedContent[][] {
       ...[...slide.body, ...slide.slots.flatMap(slot => slot.nodes)].flatMap(block => collectEntries(block, 'slide')),
       ...slide.notes.flatMap(block => collectEntries(block, 'notes')),
     ].toSorted((a, b) => a.at - b.at)
-    const title = slide.title.filter(child => child.position !== undefined || slide.layout === 'name')
+    const title = slide.title.filter(child => child.position !== undefined || slide.listKey !== undefined)
     const key = title[0]?.position?.start.offset ?? slide.id
     if (titled.has(key) || title.length === 0 || slide.notes.some(note => note.data?.order === -1)) return entries
     titled.add(key)

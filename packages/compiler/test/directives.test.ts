@@ -48,8 +48,6 @@ describe('slide: this', () => {
     expect(getBodies(article('<!-- slide: this, title Mine -->'))).toEqual(all)
     expect(getBodies(article('<!-- slide: this, text -->'))).toEqual([all[0], all[2]])
     expect(getNotes(article('<!-- slide: this, text -->')).join()).toContain('two(3)')
-    expect(getBodies(article('<!-- slide: this, hide -->'))).toEqual([all[0], all[2]])
-    expect(getNotes(article('<!-- slide: this, hide -->')).join()).not.toContain('two(3)')
     expect(getSlides(article('<!-- slide: this, question Why? -->')).map(({ config }) => config.ask?.en)).toEqual([
       undefined,
       'Why?',

@@ -73,7 +73,7 @@ describe('dividers', () => {
   )
 
   it("don't announce a hidden chapter", () => {
-    expect(compileDeck(`${PARTS}## ZQ\n\n<!-- slide: this, hide -->\n\nText.`).text).not.toContain('ZQ')
+    expect(compileDeck(`${PARTS}## ZQ\n\n<!-- slide: hide -->\n\nText.`).text).not.toContain('ZQ')
   })
 
   it('count towards --minutes', () => {
@@ -141,7 +141,6 @@ describe('a heading with only a custom slide', () => {
     ['a layout', `<!-- slide: layout section -->\n\n${FILE}`],
     ['text', `${FILE}It has three nodes.`],
     ['subsections', `${FILE}### Nodes\n\nText.\n\n### Disks\n\nText.`],
-    ['only the custom slide of a hidden slide after it', `## Exam\n\n<!-- slide: this, hide -->\n\nText.\n\n${FILE}`],
   ])('keeps its slide if it has %s', (_, content) => {
     expect(findLab(`${PARTS}## Our lab\n\n${content}`).file).toBeUndefined()
   })
@@ -151,7 +150,7 @@ describe('a heading with only a custom slide', () => {
     expect(slides.map(({ alias }) => alias)).toContain('our-lab')
   })
 
-  it.each(['hide', 'this, hide'])('stays private with slide: %s', directive => {
-    expect(compileLab(`${PARTS}## Our lab\n\n<!-- slide: ${directive} -->\n\n${FILE}`).text).not.toMatch(/our.lab/i)
+  it('stays private with slide: hide', () => {
+    expect(compileLab(`${PARTS}## Our lab\n\n<!-- slide: hide -->\n\n${FILE}`).text).not.toMatch(/our.lab/i)
   })
 })

@@ -34,9 +34,9 @@ it('ignores an element in a comment', () => {
 
 it.each([
   '<iframe src="https://example.org/?ZQ" width="0" height="0">No frames</iframe>',
-  '<!-- slide: this, hide -->\n\nLow tide.\n\n<iframe src="ZQ.html"></iframe>',
-  '<!-- slide: this, hide -->\n\n<embed src="https://example.org/ZQ">\n\nLow tide.',
-  '<!-- slide: this, hide -->\n\n<iframe src="ZQ.html"></iframe>',
+  '<!-- slide: hide start -->\n\nLow tide.\n\n<iframe src="ZQ.html"></iframe>\n\n<!-- slide: hide end -->',
+  '<!-- slide: hide start -->\n\n<embed src="https://example.org/ZQ">\n\nLow tide.\n\n<!-- slide: hide end -->',
+  '<!-- slide: hide start -->\n\n<iframe src="ZQ.html"></iframe>\n\n<!-- slide: hide end -->',
 ])('publishes nothing of %j', html => {
   expect(compileSection(html).text).not.toContain('ZQ')
 })

@@ -61,7 +61,6 @@ describe('a hidden range', () => {
     '«\n::: notes\nZQ\n»\nZQ\n:::',
     'ZQ\n\n«\n<!-- slide: hide -->\n»\n\n### ZQ\n\nZQ',
     '### Eggs\n\nPub2\n\n«\n## ZQ\n»\n\n<!-- slide: hide -->\n\n### ZQ\n\nZQ',
-    '<!-- slide: this, hide only -->\n\n«\nZQ\n»\n\nZQ',
     '> Speaker notes: ZQ\n«\n> ZQ\n»\n> ZQ',
     '^ ZQ\n«\nZQ\n»\nZQ',
   ])('keeps private what a marker that it cuts off covered: %j', body => {

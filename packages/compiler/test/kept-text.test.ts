@@ -242,7 +242,6 @@ describe('a Slidev page', () => {
 
   it.each([
     `${IMAGE}<!-- slide: hide -->\n\nZQ`,
-    `${IMAGE}<!-- slide: this, hide -->\n\nZQ`,
     `${IMAGE}<!-- slide: hide start -->\n\nZQ\n\n<!-- slide: hide end -->`,
     `hide: true\n${IMAGE}ZQ`,
     '\n# A\n\n<!--\n::right::\nZQ\n-->\n\nText.',
@@ -256,10 +255,4 @@ describe('a Slidev page', () => {
     const { slides } = compile(source, OPTIONS)
     expect(slides.slice(1, -1).map(({ title }) => toPlainText(title))).toEqual(['A', 'B', 'C'])
   })
-})
-
-it('hides all of a list that was one slide without its placeholders', () => {
-  const list = `- ZQ ${'<source> '.repeat(30)}\n`.repeat(6)
-  const source = `# T\n\n## A\n\n<!-- slide: this, hide only -->\n\n${list}\n## B\n\nText.`
-  expect(compile(source, OPTIONS).text + renderReadingView(source)).not.toContain('ZQ')
 })

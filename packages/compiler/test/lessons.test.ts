@@ -82,18 +82,6 @@ describe("a lesson's divs", () => {
     expect([first!.config.ask, second!.config.ask]).toEqual([{ en: 'Why?' }, undefined])
     expect(toPlainText(second!.notes)).toContain('Show it')
   })
-
-  it("don't show a title that is on a hidden slide", () => {
-    const items = '- An item that takes a good part of one line on the slide\n'.repeat(30)
-    const callout = createDiv(
-      'callout',
-      `## ZQ\n\nZQ text. <!-- slide: this, hide only -->\n\n\`\`\`sh\nls\n\`\`\`\n\n${items}`,
-    )
-    const { text } = compileLesson(`## Rope\n\n${callout}`)
-
-    expect(text).toContain('An item')
-    expect(text).not.toContain('ZQ')
-  })
 })
 
 describe('no heading is invented', () => {

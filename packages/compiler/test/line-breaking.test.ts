@@ -79,9 +79,3 @@ it('keeps a wide box drawing whole', () => {
   expect(warnings).toEqual([])
   expect(text).toContain(drawing)
 })
-
-it('hides the part of a box drawing that 9d3ebe8a put on the second slide', () => {
-  const lines = Array.from({ length: 16 }, (_, index) => `row${index} ${'─'.repeat(80)}`)
-  const { text } = compileSection(`<!-- slide: this 2, hide only -->\n\n\`\`\`\n${lines.join('\n')}\n\`\`\``)
-  expect(text).not.toMatch(/row(?:[6-9]|10) /)
-})

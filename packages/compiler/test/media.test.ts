@@ -144,23 +144,7 @@ describe('an attribute', () => {
   })
 })
 
-describe('slide: this, hide', () => {
-  const HIDE = '<!-- slide: this, hide only -->'
-  const POINTS = '- The first point\n- The second point\n- The third point'
-
-  it.each(['![A film](a.mov)', '![A card](/home/sam/talk/a.png)'])(
-    'hides what it hid beside %j, once missing',
-    image => {
-      const body = (target: string) =>
-        `${HIDE}\n\n${target}\n\n${POINTS}\n\n${POINTS.replaceAll('The', 'A')}\n\n${target}`
-      const missing = publish(body(image.replace(/\ba\./, 'missing.')))
-      const { text, hiddenParts } = publish(`${body(image)}\n\n## Shown\n\n${image}`)
-
-      expect(hiddenParts!.deck).toEqual(missing.hiddenParts!.deck)
-      expect(text).toMatch(/src=".\/images\/a\./)
-    },
-  )
-
+describe('hidden media', () => {
   it.each([
     '<video src="ZQ.mov"></video>',
     '<video src="missing-ZQ.mov"></video>',
@@ -171,21 +155,13 @@ describe('slide: this, hide', () => {
     '![A film](ZQ.mov)',
     '![A card](/home/sam/talk/ZQ.png)',
     '<!-- answer: <video src="ZQ.mov"></video> -->',
-  ])('hides %j, which 0.9.0 left out', { tags: 'slow' }, video => {
+  ])('publishes nothing of %j', video => {
     const shown = '## Shown\n\n<video src="a.mov"></video>'
 
-    for (const hidden of [`${HIDE}\n\n${video}`, `${HIDE}\n\nText.\n\n${video}`, `${video}\n\n${HIDE}\n\nText.`]) {
-      const { text, reading } = publish(`${hidden}\n\n${shown}\n\nMore.`)
+    const hidden = `<!-- slide: hide start -->\n\n${video}\n\n<!-- slide: hide end -->`
+    const { text, reading } = publish(`${hidden}\n\n${shown}\n\nMore.`)
 
-      expect(text + reading).not.toContain('ZQ')
-      expect(text).toContain('a.mov')
-    }
-  })
-
-  it('keeps a video that 0.9.0 showed on another slide of the section', () => {
-    const { text } = publish(`<video src="a.mp4"></video>\n\n<!-- slide: break -->\n\n${HIDE}\n\nZQ`)
-
-    expect(text).toContain('a.mp4')
-    expect(text).not.toContain('ZQ')
+    expect(text + reading).not.toContain('ZQ')
+    expect(text).toContain('a.mov')
   })
 })

@@ -70,12 +70,12 @@ describe('the label of a <details>', () => {
     expect(texts.map(text => text.match(/Windows|Bash/g)?.join('+')).join()).toMatch(/^(?:Windows,){3,}(?:Bash,){3,}$/)
   })
 
-  it.each([
-    '<!-- slide: hide start -->\n\n<summary>Secret</summary>\n\n<!-- slide: hide end -->',
-    '<!-- slide: this, hide -->\n\n<summary>Secret</summary>',
-  ])('stays hidden in %j', summary => {
-    expect(compileTopic(`<details>\n\n${summary}\n\n${content}\n</details>`).text).not.toContain('Secret')
-  })
+  it.each(['<!-- slide: hide start -->\n\n<summary>Secret</summary>\n\n<!-- slide: hide end -->'])(
+    'stays hidden in %j',
+    summary => {
+      expect(compileTopic(`<details>\n\n${summary}\n\n${content}\n</details>`).text).not.toContain('Secret')
+    },
+  )
 })
 
 it.each([

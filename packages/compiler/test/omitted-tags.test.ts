@@ -43,8 +43,3 @@ it.each([
 it('keeps a sentence that mentions both tags', () => {
   expect(getSectionMarkdown('Open with <svg> and close with </svg>.')).toContain('and close with')
 })
-
-it('leaves it out where a directive hides another slide too', () => {
-  const hidden = '## B\n\nSecret.\n\n<!-- slide: this, hide -->'
-  expect(getSectionMarkdown(`A dot <svg><circle r="25"/></svg>.\n\n${hidden}`)).not.toContain('circle')
-})

@@ -5,7 +5,7 @@ import { readAnswer } from '../src/outline/answer/read-answer.ts'
 import { compileFile, compileSlides } from './outline-fixtures.ts'
 
 const END = '<!-- slide: end -->\n'
-const HIDE = '<!-- slide: this, hide -->\n'
+const HIDE = '<!-- slide: hide -->\n'
 const FIRST = '## Slow\n<!-- from: "A clean build" -->\n\nIt took 18 minutes.\n\n'
 const HEADING = '## Cache it\n<!-- from: "Measurements", "Lessons" -->\n'
 const IMAGE = '\n![Times](times.png)\n\n'

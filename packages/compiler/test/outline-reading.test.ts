@@ -149,7 +149,7 @@ describe('repeated content', () => {
 })
 
 it('lists each missing image of the article’s public text, and names no hidden one', () => {
-  const article = '# T\n\nText.\n\n![](a.png)\n\n![](b.png)\n\n## B\n\n<!-- slide: this, hide -->\n![](ZQ.png)'
+  const article = '# T\n\nText.\n\n![](a.png)\n\n![](b.png)\n\n## B\n\n<!-- slide: hide -->\n![](ZQ.png)'
   const cited = readCitedArticle(article, { file: 'a.md', findImage: () => ({ problem: 'not found' }) })
   const outline = readOutline(`---\nsource: a.md\n---\n\n${createSlide('A', '"Text"', 'Text.')}`, 'a.outline.md')!
   const { notices } = compileOutline(outline, cited, { file: 'a.outline.md' })

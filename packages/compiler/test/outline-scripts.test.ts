@@ -98,8 +98,8 @@ describe('reading', () => {
 
   it.each([
     `## Gone\n${FROM}\n<!-- slide: hide -->\n<!-- script: ZQ -->\n\nSlow.`,
-    `## Gone\n${FROM}\n<!-- script: ZQ -->\n<!-- slide: this, hide -->\n\nSlow.`,
-    `## Gone\n${FROM}\n<!-- slide: this, hide -->\n\nSlow.\n\n<!-- script: ZQ -->`,
+    `## Gone\n${FROM}\n<!-- script: ZQ -->\n<!-- slide: hide -->\n\nSlow.`,
+    `## Gone\n${FROM}\n<!-- slide: hide -->\n\nSlow.\n\n<!-- script: ZQ -->`,
     '<!-- slide: hide start -->\n<!-- script: ZQ -->\n<!-- slide: hide end -->',
     '<!--\nOld:\n<!-- script: ZQ -->\n-->',
     '%%\n<!-- script: ZQ -->\n%%',

@@ -34,7 +34,7 @@ describe("an image's title", () => {
   it.each([
     `<!-- slide: hide start -->\n${IMAGE}\n<!-- slide: hide end -->`,
     `## Plans\n\n<!-- slide: skip -->\n\n${IMAGE}`,
-    `## Plans\n\nWe wait.\n\n## More\n\n<!-- slide: this, hide -->\n\n${IMAGE}`,
+    `## Plans\n\nWe wait.\n\n## More\n\n<!-- slide: hide -->\n\n${IMAGE}`,
     `## Plans\n\n<!-- slide: skip -->\n\n![A dam](https://example.org/dam.png "${CAPTION}")`,
     `<!-- note: ${IMAGE} -->`,
   ])('stays private in %j', hidden => {

@@ -70,11 +70,8 @@ describe('slides', () => {
     expect(parseSlides(deck)[1]?.content).toContain('By Sam Lake')
   })
 
-  it.each(['this, hide', 'hide'])('removes a whole slide with slide: %s', directive => {
-    const hidden = createSlide(
-      `<!-- slide: ${directive} -->\nDraft one.\n\n\`\`\`\nport: 8080\n\`\`\`\n\nDraft two.`,
-      'Draft',
-    )
+  it('removes a whole slide with slide: hide', () => {
+    const hidden = createSlide(`<!-- slide: hide -->\nDraft one.\n\n\`\`\`\nport: 8080\n\`\`\`\n\nDraft two.`, 'Draft')
     const { text } = compileSlides([createSlide('Before.'), hidden, createSlide('After.')].join('\n\n'))
     expect(text).toMatch(/Before[\s\S]*After\./)
     expect(text).not.toMatch(/draft/i)

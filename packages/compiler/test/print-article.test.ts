@@ -38,8 +38,6 @@ it.each([
   `## What works?\n\n<!-- slide: skip -->\n\n${QUIZ}`,
   `## What works?\n\n<!-- slide: hide -->\n\n${QUIZ}`,
   `## What works?\n\n<!-- slide: hide -->\n\n${QUIZ}\n\n### More\n\nText.`,
-  `## What works?\n\n<!-- slide: this, hide -->\n\n${QUIZ}`,
-  `## What works?\n\n<!-- slide: this, hide only -->\n\n${QUIZ}`,
   `<!-- slide: hide start -->\n\nWhat works?\n\n${QUIZ}\n\n<!-- slide: hide end -->`,
   `%%\n${QUIZ}\n%%`,
   '<!-- note: The roots help. -->',

@@ -143,7 +143,12 @@ describe('an unknown directive', () => {
 it('rejects each unknown ID in hide:, even if its URL redirects', () => {
   const source = '---\nextends: kubernetes\nhide:\n  - old\n  - storag\n---\n'
   const base = { source: '# Talk\n\n## Storage\n\nText.\n\n## Network\n\nText.\n', file: 'talk.md' }
-  const deckConfig = { headmatter: { moved: { old: 'network' } } }
+  const deckConfig = {
+    article: 'talk.md',
+    language: 'en',
+    output: 'slides.md',
+    headmatter: { moved: { old: 'network' } },
+  }
 
   expect(catchError(() => compile(source, { file: 'a.md', base, deckConfig }))).toMatchObject({
     file: 'a.md',

@@ -71,12 +71,12 @@ it.each([
   expect(getWarnings(fragment)).toEqual([['not-hidden', expect.any(Number)]])
 })
 
-it.each([
-  ['<!-- slide: this, hide -->\n## Mine\n\nZQ', 0],
-  ['## Empty\n\n<!-- slide: hide -->\n## Mine\n\nZQ', 2],
-])('warns that %j hides what is above it', (fragment, line) => {
-  expect(getWarnings(fragment)).toEqual([['ambiguous-hide', line]])
-})
+it.each([['## Empty\n\n<!-- slide: hide -->\n## Mine\n\nZQ', 2]])(
+  'warns that %j hides what is above it',
+  (fragment, line) => {
+    expect(getWarnings(fragment)).toEqual([['ambiguous-hide', line]])
+  },
+)
 
 it.each([
   'Text. <!-- ZQ',
@@ -209,7 +209,6 @@ describe('a leftover marker', () => {
     `${START}\n${solution}\n${END}`,
     `<!-- slide: hide -->\n\n${solution}\n\n<!-- private -->\n\nZQ`,
     `<!-- slide: skip -->\n\n${solution}\n\n{# slide: hide #}\n\nZQ`,
-    `<!-- slide: this, hide -->\n\n${solution}`,
     `::: notes\n${solution}\n\n// slide: hide\n:::`,
     `::: hidden\n${fence('mermaid', 'pie\n%% slide: hide')}\n\n<!-- private -->\n:::`,
     `<!--\n${solution}\n-->`,

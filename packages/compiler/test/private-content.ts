@@ -75,7 +75,9 @@ export const BLOCK_MARKERS: Record<string, Marker> = {
 
 /** Ways in which an outline keeps a picture or a quiz from readers, besides {@link BLOCK_MARKERS}. */
 export const OUTLINE_MARKERS: Record<string, Marker> = {
-  'slide: this, hide': { template: '## ZQ title?\n<!-- from: "Publicbefore" -->\n<!-- slide: this, hide -->\n\nX' },
+  'slide: hide below a citation': {
+    template: '## ZQ title?\n<!-- from: "Publicbefore" -->\n<!-- slide: hide -->\n\nX',
+  },
   'script comment': { template: '<!-- script:\nX\n-->', isNote: true },
   'answer comment': { template: '## Why?\n<!-- slide: layout question -->\n\n<!-- answer:\nX\n-->', isNote: true },
 }

@@ -25,7 +25,7 @@ describe('a part of an included file', () => {
     expect(render(include(String(line)), file.replaceAll('\n', '\r\n')).published).not.toMatch(/zq/i)
   })
 
-  it.each(['hide', 'skip', 'this, hide only'])('leaves out an anchor below slide: %s, with a warning', directive => {
+  it.each(['hide', 'skip'])('leaves out an anchor below slide: %s, with a warning', directive => {
     const { text, warnings } = render(include('key'), `## Key\n\n<!-- slide: ${directive} -->\n\n${region}`)
 
     expect(text).not.toContain('ZQ')
@@ -76,7 +76,6 @@ describe.each([
   it.each([
     'X\n\n<!-- slide: hide -->\n\nText.',
     'X\n\n<!-- slide: skip -->\n\nText.',
-    'X\n\n<!-- slide: this, hide -->\n\nText.',
     '<!--\nX\n\nText.\n-->',
     '<!-- slide: hide start -->\n\nX\n\nText.\n\n<!-- slide: hide end -->',
   ])('shows the ID of a heading in %j', template => {
@@ -105,23 +104,6 @@ it.each([
   const { warnings } = render(`---\ntitle: T\nhide: ${value}\n---\n\n${body}`)
 
   expect(warnings).toMatchObject(Array.from({ length: count }, () => ({ code: 'not-hidden', line: 3 })))
-})
-
-describe('a Marp page with a hidden slide', () => {
-  const createDeck = (directive: string) =>
-    `---\nmarp: true\ntitle: T\n---\n\n## A\n\nText.\n\n---\n\n## ZQ title\n\n<!-- slide: this, ${directive} -->\n\n` +
-    'ZQ text.\n\n## Newts\n\nThey wrap each egg.'
-
-  it('keeps the hidden title out of its other slides', () => {
-    const { text } = render(createDeck('hide'))
-
-    expect(text).not.toMatch(/zq/i)
-    expect(text).toContain('They wrap each egg.')
-  })
-
-  it('still hides what release 9d3ebe8a put on that slide', () => {
-    expect(render(createDeck('hide only')).published).not.toMatch(/zq|wrap|newts/i)
-  })
 })
 
 it.each([

@@ -76,7 +76,6 @@ describe('in an article', () => {
 
   const canary = credit('canary')
   const skip = '<!-- slide: skip -->'
-  const hideThis = '<!-- slide: this, hide -->'
   const code = '```js\nrun()\n```'
 
   it.each([
@@ -90,11 +89,6 @@ describe('in an article', () => {
     [A, '<!-- slide: this, credit canary -->', skip, B],
     [A, '<!-- slide: break -->', canary, skip, B],
     [canary, skip, A, '### Below', B],
-    [canary, hideThis, A],
-    [code, hideThis, canary, B],
-    [code, hideThis, B, canary],
-    [code, hideThis, '<!-- slide: this, credit canary -->', B],
-    [code, '<!-- slide: this, hide, credit canary -->', B],
   ])('publishes nothing private of %s %s', (...blocks) => {
     expect(publish('## Public', 'Text.', '## Photos', ...blocks).everything).not.toContain('canary')
   })

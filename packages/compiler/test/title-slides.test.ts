@@ -57,7 +57,6 @@ describe('the cover', () => {
     ['a break before its subsections', '## Jitter\n\n- One\n\n<!-- slide: break -->\n\n- Two\n\n### Full\n\nText.'],
     ['no subsections', '## Jitter\n\nText.'],
     ['several parts', `## Jitter\n\n${'- An item that takes a good part of one line on the slide\n'.repeat(20)}`],
-    ['a hidden first slide', '## Jitter\n\n<!-- slide: this, hide -->\n\n- One\n- Two\n\n### Full\n\nText.'],
   ])('lists a chapter with %s, as the dividers do', (name, chapter) => {
     const { slides } = compileDeck(
       'title: T',
@@ -66,13 +65,13 @@ describe('the cover', () => {
     const sections = { items: ['A', 'Jitter', 'B', 'C'].map((title, index) => ({ title, number: index + 1 })) }
     const lists = slides.flatMap(({ props }) => props.sections ?? [])
     // The cover and each divider. A heading whose own text is all left out has none, nor has a chapter of one slide.
-    const count = /badge|no subsections|hidden/.test(name) ? 4 : 5
+    const count = /badge|no subsections/.test(name) ? 4 : 5
     expect(lists).toMatchObject(Array.from({ length: count }).fill(sections))
   })
 
   it("doesn't list the slides between dividers of their own level, or a hidden chapter", () => {
     const flat = ['A', 'B', 'C'].map(title => `## ${title}\n\n## In ${title}\n\nText.`).join('\n\n')
-    const hidden = `${createParts(['A', 'B', 'C'])}\n\n## Secret\n\n<!-- slide: this, hide -->\n\nText.`
+    const hidden = `${createParts(['A', 'B', 'C'])}\n\n## Secret\n\n<!-- slide: hide -->\n\nText.`
     for (const body of [flat, hidden])
       expect(getCover('title: T', body).props.sections).toMatchObject({
         items: [{ title: 'A' }, { title: 'B' }, { title: 'C' }],
@@ -221,7 +220,6 @@ describe('the ending', () => {
     ['references', '## References\n\n- Nygard, 2018\n- Beyer, 2016'],
     ['a subsection', `### Steps\n\n${LIST}`],
     ['a requested layout', `## Take home\n<!-- slide: layout bullets -->\n\n${LIST}`],
-    ['a hidden slide', `## Take home\n\n<!-- slide: this, hide -->\n\n${LIST}`],
     ["the author's closing slide", `## Take home\n\n${LIST}\n\n<!-- slide: end Thanks -->`],
   ])('keeps the closing slide after %s', (_, section) => {
     const layouts = compileEnding(section).slides.map(({ layout }) => layout)

@@ -66,7 +66,6 @@ describe('unused options', () => {
   it.each([
     `<!-- slide: hide -->\n\n${fence('js ZQ')}`,
     `<!-- slide: hide start -->\n\n${fence('js ZQ')}<!-- slide: hide end -->`,
-    `<!-- slide: this, hide -->\n\n${fence('js ZQ')}`,
     `::: notes\n${fence('js ZQ')}:::`,
     fence('{r, echo=FALSE, ZQ=1}'),
   ])('says nothing about private code: %j', markdown => {

@@ -66,7 +66,7 @@ describe('the safeguard', () => {
     expect(warnings).toMatchObject([{ code: 'content-omitted', line: 3 }])
   })
 
-  it.each(['text', 'skip', 'hide', 'this, text', 'this, hide only'])('is silent about `slide: %s`', directive => {
+  it.each(['text', 'skip', 'hide', 'this, text'])('is silent about `slide: %s`', directive => {
     const source = `# T\n\n## A\n\nText.\n\n## B\n\n<!-- slide: ${directive} -->\n\n![](a.png)\n\n## C\n\nText.`
     const { slides, warnings } = compileSlides(source)
     expect(slides.join()).not.toContain('a.png')

@@ -103,12 +103,6 @@ it('leaves the fence of the next callout outside the range', () => {
   expect(text).not.toMatch(/callout\s*<!--/)
 })
 
-it('refuses to move the text below a slide: this, hide only', () => {
-  const items = Array.from({ length: 40 }, (_, index) => `- Pond${index} has frogs`)
-  items[20] += ' <!-- slide: this, hide only -->'
-  expect(hideSlideWith(createArticle(items.join('\n')), 'Pond0').isAccepted).toBe(false)
-})
-
 it('hides neighbouring slides one after the other', () => {
   const source = createArticle('Eggs float.\n\n## Newts\n\nTails stay.')
   for (const [first, second] of [

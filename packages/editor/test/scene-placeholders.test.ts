@@ -4,7 +4,7 @@ import { InputFiles } from '../src/worker/input-files.ts'
 
 it.each([
   ['<!-- slide: scene node-lost -->', 'node-lost'],
-  ['<!-- slide: story shop.story -->', 'shop.story'],
+  ['<!-- slide: recording shop.story -->', 'shop.story'],
   ["```scene\nkubectl get pods -o 'name' > a\n```", 'kubectl get pods -o &#39;name&#39; &#62; a'],
 ])('shows a labelled placeholder, not a divider, for %j', async (scene, label) => {
   const request = { source: `# Talk\n\n## Demo\n\n${scene}\n`, file: 'a.md', missing: '', notHere: '' }

@@ -64,8 +64,6 @@ export interface ArticleMeta {
   headmatter?: { [key: string]: Json }
   /** Warnings about unsupported or invalid keys. */
   refused?: FrontmatterWarning[]
-  /** A key was written in another letter case, on which an outline's `slide: this, hide` depends. */
-  hasNormalizedKeys?: true
 }
 
 /** Front matter that a course gives its lessons. */

@@ -2,7 +2,6 @@ import type { ArticleDefaults } from './article-meta.ts'
 import type { Article } from './article.ts'
 import type { FontLookup } from './branding.ts'
 import type { DeckEntry, Json } from './deck-config.ts'
-import type { HiddenParts } from './hidden-parts.ts'
 import type { Illustration } from './illustration-types.ts'
 import type { ImageLookup } from './image-lookup.ts'
 
@@ -42,8 +41,6 @@ export interface CompileOptions {
   deckConfig?: DeckEntry
   /** The result of `readArticle` with these options, if the caller has it. It can be compiled only once. */
   parsed?: Article
-  /** What an earlier step found, so that all outputs hide the same. It is ignored for another source. */
-  hiddenParts?: HiddenParts
   /** The article that `extends:` names. Pass its config as `deckConfig`. */
   base?: BaseArticle
   /** Slidev headmatter that overrides the compiler's defaults. */

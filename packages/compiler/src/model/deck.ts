@@ -1,7 +1,6 @@
 import type { RootContent } from 'mdast'
 import type { ArticleMeta } from './article-meta.ts'
 import type { Diagnostic } from './diagnostics.ts'
-import type { HiddenParts } from './hidden-parts.ts'
 import type { RemoteImage } from './image-lookup.ts'
 import type { Slide } from './slide.ts'
 
@@ -48,8 +47,6 @@ export interface Deck {
   codeFiles: CodeFile[]
   /** Its public images on other sites that have no copy. */
   remoteImages: RemoteImage[]
-  /** Set if the article has a `slide: this, hide`. Pass it to the other outputs. */
-  hiddenParts?: HiddenParts
   omitted: OmittedPassage[]
   /** The share of the article's public text that is on slides, from 0 to 1. */
   textShare: number

@@ -25,8 +25,6 @@ export interface Directive {
   captionsFor?: string
   /** Excludes the section from all output. */
   hide?: true
-  /** Set by `hide only`: with `this`, hides one slide and none of the text around it. */
-  isExact?: true
   /** Meant to end a hidden range, but has no start or is misspelled, so it hides its section. */
   isRangeEnd?: true
   /** What follows, up to the next directive or heading, is for the presenter only. */
@@ -54,10 +52,6 @@ export interface PositionedDirective extends Directive {
   line: number
   /** Offset in the article's Markdown, comparable with block positions. */
   offset: number
-  /** For `this, hide`: the HTML blocks right below it, counted from `offset`. `line` skips them. */
-  htmlBelow?: { start: number; end: number }
   /** The text of the `scene` or `exercise` block that it replaces. */
   code?: string
-  /** `slide: this, hide` hides it, so it has only what still applies to visible slides. */
-  isOnHiddenSlide?: true
 }

@@ -11,14 +11,10 @@ export interface Illustration {
   cuesWithScript?: string[]
   /** Its number of clicks, unless the config's `steps` have it. */
   clicks?: number
-  /** Its cues if the article has no list for its steps. */
-  defaultCues?: string[]
   /** The valid lengths of a `slide: captions` list, or empty if any is. Undefined if it can't show one. */
   captionCounts?: number[]
   /** Has room for captions of two lines, so a longer one is reported. */
   limitsCaptions?: boolean
-  /** Captions that it shows in other words. A cue that repeats one uses those words too. */
-  replacedCaptions?: Record<string, string>
   /** Needs the full slide width. */
   wide?: boolean
   /** Contains its own text, so none is shown next to it. */

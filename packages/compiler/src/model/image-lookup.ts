@@ -40,8 +40,6 @@ export interface FoundDrawing {
   clicks: number
   /** Markers in its source that leave text public. */
   leaks?: Leak[]
-  /** Its size as an ordinary image, on which `slide: this, hide` depends. */
-  statedSize?: { width: number; height: number }
   problems: DrawingProblem[]
 }
 
@@ -52,8 +50,6 @@ export interface FoundImage {
   /** Size in px, once its orientation is applied. */
   width: number
   height: number
-  /** Its size without its orientation or a drawing's `tall` or `full`, on which `slide: this, hide` depends. */
-  storedSize?: { width: number; height: number }
   /** It has light text or lines on a transparent background, so it needs a dark one. */
   hasLightInk?: boolean
   /** Set if `#xywh=` cropped it: the URL that the whole image has. */
@@ -62,16 +58,16 @@ export interface FoundImage {
   warning?: string
   /** Set if it was found by an absolute path on the author's disk: its path from the article. */
   relativePath?: string
-  /** It is a PDF's page, or a file that only LaTeX's search finds. The frozen compiler must not see it. */
-  isNewlyRead?: boolean
+  /** It is a PDF's page, or a file that only LaTeX's search finds. */
+  isIndirect?: boolean
   drawing?: FoundDrawing
   /** It is the saved copy of a remote image. Any other result for a remote URL in the text is ignored. */
   isDownloaded?: boolean
 }
 
-/** Whether a lookup found an image by its plain path, as it always has. */
+/** Whether a lookup found an image by its plain path. */
 export function isPlainImage(found: FoundImage): boolean {
-  return found.relativePath === undefined && !found.isNewlyRead
+  return found.relativePath === undefined && !found.isIndirect
 }
 
 /** An image on another site that would be shown if it had a copy. */

@@ -147,16 +147,10 @@ declare module 'mdast' {
     missing?: boolean
     /** The URLs of the images that this link or local match stands for until they are downloaded. */
     remoteImages?: string[]
-    /** The videos, sounds and images that aren't `isPlainImage` in a paragraph without text, by the URLs that were looked up. */
-    mediaUrls?: string[]
-    /** A fence's file or an embedded page's name, which the frozen compiler drops. See `findUnreadFiles`. */
-    isNewlyRead?: true
     /** The number of the footnote that this block belongs to. It goes to the notes. */
     footnote?: number
     /** Nothing refers to this footnote, so its number isn't its own. */
     isUnreferenced?: boolean
-    /** A heading's content with its placeholders as HTML, until the article is normalized. */
-    unescaped?: PhrasingContent[]
     /** Comes from a `note:` or `answer:` comment. Shown to the presenter after the article's text. */
     isSpeakerNote?: boolean
     /** Set if the note is a script: the number of lines between the comment's start and this block. */
@@ -173,16 +167,14 @@ declare module 'mdast' {
     slugText?: string
     /** Whether the heading is the cover's title. By default, that depends on the other headings. */
     isTitle?: boolean
-    /** The heading only names the slides below it, because its own is hidden. */
-    hasNoSlide?: boolean
     /** A marker such as `[TOC]` was right below the heading. */
     hasTocMarker?: boolean
     /** The IDs of the headings on the page that became the cover. */
     coverIds?: string[]
     /** The ID that this text would have as a heading, whose URL still leads to it. */
     formerId?: string
-    /** What precedes the block: a pause, or the end of a solution or of hidden text, which also ends the slide. */
-    follows?: 'pause' | 'solution' | 'break'
+    /** What precedes the block: a pause, or the end of a solution, which also ends the slide. */
+    follows?: 'pause' | 'solution'
     /** The last block before a pause, which the revealed text answers or builds on. */
     precedesPause?: boolean
     /** Appears on a click, together with the blocks after it. */
@@ -276,6 +268,8 @@ declare module 'mdast' {
     isCaptions?: boolean
     /** The ID after `slide: captions for`. */
     captionsFor?: string
+    /** Its slide shows another picture than `captionsFor`, which may have more or fewer steps. */
+    hasOtherPicture?: true
   }
 
   interface ParagraphData {

@@ -34,8 +34,6 @@ export interface Section extends SectionOptions {
   isEmptied?: boolean
   /** It had only a marker such as `[TOC]`, and has no subsections. */
   isTocOnly?: boolean
-  /** Its heading gets neither a divider nor an empty slide. */
-  hasNoSlide?: boolean
   /** Its heading was generated for a quiz or an exercise. */
   isActivity?: boolean
   /** The ids of its subsections, if all are quizzes or exercises. */

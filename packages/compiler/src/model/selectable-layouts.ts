@@ -26,10 +26,6 @@ export const SELECTABLE_LAYOUTS = [
   'picture-text',
   'picture',
   'statement',
-  'plain-list',
-  'names',
-  'name',
-  'code-text',
 ] as const
 
 export type SelectableLayout = (typeof SELECTABLE_LAYOUTS)[number]

@@ -26,6 +26,8 @@ export interface Slide {
   chapterIds?: string[]
   /** Its route alias, unique in the deck. */
   alias: string
+  /** It names the items that the next slides describe. */
+  isOverview?: true
   /** The alias that its ID gives, if `hyphenateAliases` replaced that. */
   formerAlias?: string
   /** Other aliases whose URLs lead here, such as those of slides that `--minutes` dropped. */

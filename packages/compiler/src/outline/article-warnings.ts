@@ -7,7 +7,7 @@ import { DIAGNOSTIC_CODES } from '../model/diagnostic-codes.ts'
 const LEAK_CODES: readonly DiagnosticCode[] = ['ambiguous-hide', 'not-hidden', 'possible-secret', 'unclosed-comment']
 
 /** A marker that has no effect may have been meant to hide something. */
-const MARKER_CODES: readonly DiagnosticCode[] = ['ambiguous-note', 'hidden-range', 'invalid-directive', 'partly-hidden']
+const MARKER_CODES: readonly DiagnosticCode[] = ['ambiguous-note', 'hidden-range', 'invalid-directive']
 
 /** Whether a warning is a reason not to send an article or an outline to a model, which can't be undone. */
 export function mayLeakToModel({ code, message }: Pick<Diagnostic, 'code' | 'message'>): boolean {

@@ -179,10 +179,10 @@ export function buildOutlineSlides(
     if (section.id === structure.finalClaimId) return [buildFinalClaim(section, article.report, build)]
 
     const isEmpty = section.blocks.length === 0
-    if (isEmpty && section.level !== 1 && (section.hasNoSlide || (section.level > 1 && section.activityIds))) return []
+    if (isEmpty && section.level > 1 && section.activityIds) return []
 
     const slide = build(section)
-    if (!isKicker(slide, section, context)) return isEmpty && section.hasNoSlide ? [] : [slide]
+    if (!isKicker(slide, section, context)) return [slide]
 
     kickers.push(slide)
     return []

@@ -1,16 +1,13 @@
 import type { RootContent } from 'mdast'
-import type { ReplacedImage } from '../compat/list-replaced-images.ts'
+import type { ReplacedImage } from './migrations/list-replaced-images.ts'
 import type { ArticleMeta } from '../model/article-meta.ts'
 import type { Article } from '../model/article.ts'
 import type { CompileOptions, TextLookup } from '../model/compile-options.ts'
 import type { CodeFile } from '../model/deck.ts'
 import type { Diagnostic } from '../model/diagnostics.ts'
 import type { PositionedDirective } from '../model/directive.ts'
-import type { HiddenParts } from '../model/hidden-parts.ts'
 import type { FoundDrawing, FoundImage, ImageLookup, RemoteImage } from '../model/image-lookup.ts'
-import { findHiddenParts } from '../compat/find-hidden-parts.ts'
-import { listReplacedImages } from '../compat/list-replaced-images.ts'
-import { removeHiddenParts } from '../compat/remove-hidden-parts.ts'
+import { listReplacedImages } from './migrations/list-replaced-images.ts'
 import { mapAnchorsToPassages } from '../layout/links/link-targets.ts'
 import { splitIntoSections } from '../layout/sections/build-structure.ts'
 import { skipBoilerplate } from '../layout/selection/skip-boilerplate.ts'
@@ -78,7 +75,6 @@ export interface CitedArticle {
   imageSizes: Map<string, Pick<FoundImage, 'width' | 'height'>>
   /** The public images, which a drawing may show. */
   photoPaths: string[]
-  hiddenParts?: HiddenParts
   /** The images that an outline may show, although the article no longer does. */
   replacedImages: ReplacedImage[]
   /** The article and its included files, private text included. Only for detecting leaks: never print it. */
@@ -155,7 +151,7 @@ function findPrivateDrawings(text: string, blocks: CitableBlock[], findImage?: I
     })
 }
 
-/** The warning about a hidden slide's image isn't one of them, because it quotes the file's name. */
+/** A warning about an image that isn't published is left out, because it quotes the file's name. */
 function findMissingImages(article: Article): Diagnostic[] {
   const published = listPublishedText(listPublicBlocks(article), article)
   return article.report.warnings.filter(
@@ -192,15 +188,13 @@ export function readCitedArticle(source: string, options: CitedArticleOptions): 
     deckConfig?.language ?? original.meta.language ?? options.language ?? guessLanguage(toPlainText(sample))
   const language = knownLanguage ?? 'en'
   const photos = trackPhotos(findImage)
-  const whole = reportInlineLimits(source, file, () =>
+  const normalized = reportInlineLimits(source, file, () =>
     normalizeArticle(original, { language, findImage: photos.findImage, diagrams: new Map() }),
   )
-  const hiddenParts = findHiddenParts(source, whole, options)
-  const publicText = removeHiddenParts(whole, hiddenParts, 'text')
-  const photoPaths = photos.listPaths(publicText)
+  const photoPaths = photos.listPaths(normalized)
   const findPrivateImage = options.findPrivateImage && allowPhotos(options.findPrivateImage, photoPaths)
   // A citation quotes the source, which has no figure numbers.
-  const article = removeFigureNumbers(photos.addToDrawings(publicText, photoPaths))
+  const article = removeFigureNumbers(photos.addToDrawings(normalized, photoPaths))
   const filterBlocks = createPublicFilter(article)
   const { title, sections, coverAnchors } = splitIntoSections(article)
   const blocks: CitableBlock[] = []
@@ -257,8 +251,7 @@ export function readCitedArticle(source: string, options: CitedArticleOptions): 
     imageSizes,
     photoPaths,
     codeFiles: listCodeFiles(article),
-    hiddenParts,
-    replacedImages: listReplacedImages(original, article.tree.children, { language, findImage, hiddenParts }),
+    replacedImages: listReplacedImages(original, article.tree.children, { language, findImage }),
     unfilteredText: texts.join('\n'),
     privateDrawings: findPrivateDrawings(texts.join('\n'), blocks, findPrivateImage),
     remoteImages,

@@ -62,7 +62,7 @@ function estimateMinutes(slide: Slide, previous?: Slide, pace?: number): number 
   return pace ?? (previous && repeatsPicture(slide, previous) ? 0.5 : 1)
 }
 
-/** A question takes no time here, because a released outline could then exceed its limit. */
+/** A question takes no time here, so that adding one never puts an outline over its limit. */
 function addEstimates(slides: Slide[], pace?: number): Slide[] {
   return slides.map((slide, index) => {
     const minutes = slide.config.minutes ?? timeScript(slide) ?? estimateMinutes(slide, slides[index - 1], pace)

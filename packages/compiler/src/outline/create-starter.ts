@@ -58,7 +58,7 @@ export function createStarterOutline(
   source: string,
   options: CompileOptions,
 ): string {
-  const { slides } = compile(text, { ...options, hiddenParts: cited.hiddenParts, hasFixedTimes: true })
+  const { slides } = compile(text, { ...options, hasFixedTimes: true })
   const printOptions = { imagePaths: cited.imagePaths, isEscaped: true }
   const printedDiagrams = new Set<CitableBlock>()
   /** A rendered diagram is printed as its source, once even if it takes several slides. */

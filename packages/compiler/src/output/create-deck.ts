@@ -7,7 +7,6 @@ import type { Slide } from '../model/slide.ts'
 import { listSlideDrawings, reportDrawings } from '../layout/checks/report-drawings.ts'
 import { listRelativeLinks, mapAnchorsToPassages, mapLinkTargets } from '../layout/links/link-targets.ts'
 import { createAnchorResolver } from '../layout/links/route-aliases.ts'
-import { splitIntoSections } from '../layout/sections/build-structure.ts'
 import { formatDuration } from '../layout/slides/running-times.ts'
 import { getSlideTimings } from '../layout/slides/timing.ts'
 import { locateLine } from '../model/article.ts'
@@ -28,8 +27,6 @@ interface OriginalArticle {
   source: string
   /** Before normalization. */
   article: Article
-  /** Normalized, for the outputs that show all of its text. Only around a hidden slide does it differ from the deck's. */
-  fullText: Article
 }
 
 /** Writes the Slidev Markdown, and checks what is about to be published. */
@@ -50,33 +47,29 @@ export function createDeck(
   )
   assertChangesReadBack(texts, options.file)
 
-  const { fullText } = original
-  const isSameText = fullText === deck.article
   const filterBlocks = createPublicFilter(deck.article)
-  const publicBlocks = listPublicBlocks(fullText)
+  const publicBlocks = listPublicBlocks(deck.article)
   const closing = { title: slides.at(-1)?.title ?? [], blocks: structure.closingBlocks }
   const sections = [...structure.sections, closing].map(({ title, blocks }) => ({
     title,
     blocks: filterBlocks(blocks),
   }))
-  const passages = mapAnchorsToPassages(
-    isSameText ? structure : splitIntoSections(fullText),
-    createPublicFilter(fullText),
-  )
+  const passages = mapAnchorsToPassages(structure, filterBlocks)
 
-  const sources = { source: original.source, findText: options.findText, illustrations: options.illustrations }
+  const { findText, illustrations } = options
   const files = [...new Set(slides.flatMap(({ publishedFiles = [] }) => publishedFiles))]
-  reportExposedContent(article, { ...sources, files, drawings: listSlideDrawings(slides) })
-  if (!isSameText) reportExposedContent(fullText, sources)
+  reportExposedContent(article, {
+    source: original.source,
+    findText,
+    illustrations,
+    files,
+    drawings: listSlideDrawings(slides),
+  })
 
-  const remoteImages = reportRemoteImages(fullText)
-  if (!isSameText)
-    remoteImages.push(
-      ...reportRemoteImages(deck.article).filter(({ url }) => remoteImages.every(other => other.url !== url)),
-    )
+  const remoteImages = reportRemoteImages(deck.article)
   reportDrawings(slides, publicBlocks, report)
-  reportCodeBlocks(fullText)
-  reportUnusedOptions(fullText)
+  reportCodeBlocks(deck.article)
+  reportUnusedOptions(deck.article)
 
   return {
     text: serializeDeck(texts),
@@ -87,7 +80,7 @@ export function createDeck(
     publicBlocks: publicBlocks.map(block => ({ block, ...getLineRange(block, article) })),
     linkTargets: mapLinkTargets(passages, createAnchorResolver(slides, structure)),
     links: publicBlocks.flatMap(block => listRelativeLinks(block)),
-    codeFiles: [...listCodeFiles(fullText), ...files.flatMap(({ path }) => (path ? { path, isPart: false } : []))],
+    codeFiles: [...listCodeFiles(deck.article), ...files.flatMap(({ path }) => (path ? { path, isPart: false } : []))],
     remoteImages,
     ...findOmittedText(sections, slides, layout.context),
     density: article.meta.density,

@@ -27,7 +27,7 @@ import { collectNearMisses, reportAmbiguousNotes, reportTextProblems } from './r
 import { createNoteNode, insertNoteNodes } from './speaker-notes/note-nodes.ts'
 import { assignPanes } from './tree-passes/assign-panes.ts'
 import { attachImageOptions } from './tree-passes/attach-image-options.ts'
-import { markEscapedHeadings, markSolutions, markTableCaptions } from './tree-passes/mark-blocks.ts'
+import { markSolutions, markTableCaptions } from './tree-passes/mark-blocks.ts'
 import { markLessonDivs } from './tree-passes/mark-lesson-divs.ts'
 import { markSummaries } from './tree-passes/mark-summaries.ts'
 import { markTocHeadings } from './tree-passes/mark-toc-headings.ts'
@@ -103,7 +103,7 @@ export function parseBody(source: string, options: ReadContext & BodyReaders, pr
 
   const markdown = TEXT_PASSES.reduce((text, pass) => pass(text, context), publicText)
   const text = escapePlaceholders(markdown, source)
-  const tree = text === markdown ? parseMarkdown(text) : markEscapedHeadings(parseMarkdown(text), markdown)
+  const tree = parseMarkdown(text)
   reportTextProblems(warnings, context)
   reportSlideBackgrounds(context)
 

@@ -11,9 +11,6 @@ import { collapseWhitespace } from '../text/collapse-whitespace.ts'
 import { toArticleLine } from './context.ts'
 import { createCodeLineTest } from './scanner/find-code.ts'
 
-const RE_HIDDEN_SLIDE = /<!--\s*slide:\s*this\W[^>]*\bhide\b/
-const HIDDEN_SLIDE_WARNING =
-  'slide: this, hide can hide the wrong slide in an included file: use slide: hide below a heading'
 const CARET_NOTICE =
   'a paragraph that starts with ^ is a speaker note, as in Deckset. To publish it, write \\^ or put the ^ in backticks'
 
@@ -48,14 +45,11 @@ export function reportPrivateTargets(targets: Map<string, number>, context: Read
 
 /** Reports what was found before the Markdown was parsed. */
 export function reportTextProblems(warnings: ClassifiedSource['warnings'], context: BodyContext): void {
-  const { publicText, collected, depth } = context
+  const { publicText, collected } = context
 
   for (const warning of warnings) reportProblem(warning, warning.code, context)
   reportProblems(findUnsupportedMarkup(publicText), 'unsupported-markup', context)
   reportProblems(collected.citationProblems, 'unknown-citation', context)
-
-  if (depth > 0 && RE_HIDDEN_SLIDE.test(publicText))
-    reportProblem({ line: 0, message: HIDDEN_SLIDE_WARNING }, 'ambiguous-hide', context)
 
   const omission = 'is left out: only its site generator can render it. Replace it with Markdown'
   for (const tag of collected.omittedTags) reportTag(tag, omission, 'template-tag-omitted', context)

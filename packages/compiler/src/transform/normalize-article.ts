@@ -7,7 +7,6 @@ import { convertNotesToDirectives } from './directives/add-directives.ts'
 import { extractDirectives } from './directives/extract-directives.ts'
 import { resolveSentinels } from './directives/resolve-sentinels.ts'
 import { keepExcessCells } from './keep-excess-cells.ts'
-import { keepHeadingIds } from './keep-heading-ids.ts'
 import { numberFigures } from './number-figures.ts'
 import { resolvePossibleAuthors } from './resolve-possible-authors.ts'
 import { resolveSpeakerNotes } from './resolve-speaker-notes.ts'
@@ -21,7 +20,6 @@ export const ARTICLE_TRANSFORMS: readonly ArticleTransform[] = [
   keepExcessCells,
   resolveCitations,
   numberFigures,
-  keepHeadingIds,
   ...CONTENT_TRANSFORMS,
   titleLessonDivs,
   resolveSpeakerNotes,

@@ -55,10 +55,7 @@ function linksToHiddenSection(list: RootContent, { hiddenIds }: Article): boolea
 /** Skips a table of contents or a "back to top" link: a deck has its own overview. */
 export function skipTableOfContents(article: Article): Article {
   const blocks = article.tree.children
-  // 0.9.0 decides what `slide: this, hide` hides, and it has no slide for an agenda.
-  const showsAgenda = !article.slideDirectives.some(({ hide }) => hide)
-  const isShown = (index: number) =>
-    showsAgenda && isAgenda(blocks, index) && !linksToHiddenSection(blocks[index]!, article)
+  const isShown = (index: number) => isAgenda(blocks, index) && !linksToHiddenSection(blocks[index]!, article)
   const isSkipped = blocks.map((block, index) => !block.data?.skipped && isPageNavigation(block) && !isShown(index))
 
   const children = blocks.map((block, index): RootContent => {

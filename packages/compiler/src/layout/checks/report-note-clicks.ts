@@ -17,7 +17,7 @@ function describeMismatch(name: string, blocks: RootContent[], clicks: number | 
 export function reportNoteClicks(slides: Slide[], { article, report }: TransformContext): Slide[] {
   for (const slide of slides) {
     const script = slide.notes.filter(isScript)
-    // A released outline gets no new warning.
+    // Only an article's scripts are written with the illustration's clicks at hand.
     const illustrationClicks = article.meta.hasScripts && slide.illustrationClicks
     const scriptProblem =
       script.length > 0 && describeMismatch('script', script, illustrationClicks ?? countSlideClicks(slide))

@@ -22,8 +22,8 @@ function getImageKey({ url, position }: Image): string {
 }
 
 /** Whether the author or a rule keeps all of a section's content off the slides. */
-function isSkipped({ blocks, isEmptied, hasNoSlide }: Section): boolean {
-  if (isEmptied || hasNoSlide) return true
+function isSkipped({ blocks, isEmptied }: Section): boolean {
+  if (isEmptied) return true
   return blocks.length > 0 && blocks.every(({ data }) => data?.skipped || data?.isUnreferenced)
 }
 

@@ -8,7 +8,7 @@ import { readBarValues } from '../layouts/bar-values.ts'
 import { parseContent, restoreListItem } from '../layouts/content.ts'
 import { expandFullDrawing } from '../layouts/full-drawing.ts'
 import { getDiagramProps } from '../layouts/images.ts'
-import { LAYOUTS, resolveLayout } from '../layouts/registry.ts'
+import { LAYOUTS } from '../layouts/registry.ts'
 import { arrangeListItems, arrangeSlide } from './arrange-slide.ts'
 import { fitInFallbackLayout } from './fit-slide.ts'
 import { attachCredit } from './footnotes.ts'
@@ -88,19 +88,19 @@ function addCodeTitles(slide: Slide): Slide {
 function reportUnmetRequests(slides: Slide[], { language, report }: FitContext): void {
   const getRequest = ({ id, config }: Slide) => `${id}\n${config.layout}`
   const settled = new Set(
-    slides.filter(({ layout, config }) => !config.layout || layout === resolveLayout(config.layout)).map(getRequest),
+    slides.filter(({ layout, config }) => !config.layout || layout === config.layout).map(getRequest),
   )
   for (const slide of slides) {
     const name = slide.config.layout
-    const needs = name && LAYOUTS[resolveLayout(name)].needs
+    const needs = name && LAYOUTS[name].needs
     if (!name || !needs || settled.has(getRequest(slide))) continue
     settled.add(getRequest(slide))
 
     const unreadable = name === 'bars' ? readBarValues(parseContent(slide.body).figure, language).unreadable : undefined
     const problem = unreadable ? `can't read "${unreadable}" as a number` : "doesn't suit this content"
     const message = `layout ${name} ${problem}, so ${slide.layout} is used. It needs ${needs}`
-    // Earlier releases accepted the fallback layouts and the aliases for any content.
-    const isFallback = LAYOUTS[name].fit ?? LAYOUTS[name].aliasOf
+    // Any content that doesn't suit one fallback layout gets another, so little is lost.
+    const isFallback = LAYOUTS[name].fit !== undefined
     if (isFallback || (slide.isVerbatim && !unreadable))
       report.notify(slide.source.first, message, 'layout-not-suitable')
     else report.warn(slide.source.first, message, 'layout-not-suitable')

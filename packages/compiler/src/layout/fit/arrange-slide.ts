@@ -4,7 +4,7 @@ import type { Arrangement, SlideSpace } from '../layouts/definition.ts'
 import { isProse } from '../../model/blocks.ts'
 import { parseContent } from '../layouts/content.ts'
 import { isShrunkByText } from '../layouts/images.ts'
-import { getPlacedBlocks, getRole, LAYOUT_NAMES, LAYOUTS, resolveLayout } from '../layouts/registry.ts'
+import { getPlacedBlocks, getRole, LAYOUT_NAMES, LAYOUTS } from '../layouts/registry.ts'
 import { getAvailableHeight, getMeasuredTitle } from './fit-title.ts'
 
 /** Whether a slide's content was placed by a config or by the author's columns and pauses, and must stay as it is. */
@@ -50,7 +50,7 @@ export function arrangeSlide(slide: Slide, language: string): Slide | undefined 
   if (hasFixedLayout(slide)) return undefined
   const content = parseContent(getPlacedBlocks(slide))
   const space = getSlideSpace(slide, language)
-  const requested = slide.config.layout && resolveLayout(slide.config.layout)
+  const requested = slide.config.layout
   for (const layout of listCandidates(slide, requested)) {
     const isRequested = layout === requested || slide.config.picture !== undefined
     const footnoteHeight = getFootnoteHeight(slide, layout)

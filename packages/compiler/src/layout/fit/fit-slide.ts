@@ -8,7 +8,7 @@ import { toPlainText } from '../../model/nodes.ts'
 import { isIllustrated } from '../../model/slide.ts'
 import { parseContent, toCaptionedFigure } from '../layouts/content.ts'
 import { measureClosing } from '../layouts/measure.ts'
-import { getPlacedBlocks, getRole, LAYOUTS, placeBlocks, resolveLayout } from '../layouts/registry.ts'
+import { getPlacedBlocks, getRole, LAYOUTS, placeBlocks } from '../layouts/registry.ts'
 import { arrangeSlide, hasFixedLayout } from './arrange-slide.ts'
 import { fitCode, hasPartDirective } from './fit-code.ts'
 import { fitComparison } from './fit-comparison.ts'
@@ -58,8 +58,7 @@ export function layOutBlocks(slide: Slide, blocks: RootContent[], language: stri
 }
 
 /** Replaces a layout that was only requested, or that no longer suits the content, with the one that can fit it. */
-function toFallbackLayout(input: Slide): Slide {
-  const slide = { ...input, layout: resolveLayout(input.layout) }
+function toFallbackLayout(slide: Slide): Slide {
   const { fit, slot } = LAYOUTS[slide.layout]
   if (getRole(slide) !== 'content') return slide
   if (isIllustrated(slide)) return slot && fit ? slide : { ...slide, layout: 'picture' }
@@ -67,7 +66,7 @@ function toFallbackLayout(input: Slide): Slide {
   if (hasFixedLayout(slide)) return slide
   const isPlacedBesideImage = hasImage && slot && fit && (slide.config.picture || !slide.body.every(isText))
   const placed = isPlacedBesideImage ? slide : placeBlocks(slide, toCaptionedFigure(getPlacedBlocks(slide)))
-  const requested = slide.config.layout && resolveLayout(slide.config.layout)
+  const requested = slide.config.layout
   const [own, other] = [LAYOUTS[placed.layout], requested && LAYOUTS[requested]]
   const isEquivalent = requested && other?.matches && other.fit === own.fit && other.slot === own.slot
   return isEquivalent ? { ...placed, layout: requested } : placed

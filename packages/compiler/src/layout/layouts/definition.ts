@@ -72,10 +72,8 @@ export interface LayoutDefinition {
   role?: LayoutRole
   /** Default speaking time. Defaults to 1. */
   minutes?: number
-  /** The content that suits it, in words. Required for the `SELECTABLE_LAYOUTS`, except aliases. */
+  /** The content that suits it, in words. Required for the `SELECTABLE_LAYOUTS`. */
   needs?: string
-  /** Another name for that layout. */
-  aliasOf?: string
   /**
    * Shows the whole content at the largest sizes that fit. Returns undefined if it has another shape or doesn't fit.
    * The first layout in the table that succeeds wins.

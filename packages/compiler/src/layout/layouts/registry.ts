@@ -33,9 +33,9 @@ import { arrangeStatement } from './statement.ts'
 import { arrangeStepRows, arrangeSteps } from './steps.ts'
 import { arrangeTimeline } from './timeline.ts'
 
-/** A layout that authors can select says what it needs, or is an alias. No other layout does. */
-type Selectable = LayoutDefinition & ({ needs: string } | { aliasOf: string })
-type Automatic = LayoutDefinition & { needs?: never; aliasOf?: never }
+/** A layout that authors can select says what it needs. No other layout does. */
+type Selectable = LayoutDefinition & { needs: string }
+type Automatic = LayoutDefinition & { needs?: never }
 type LayoutTable = { [Name in LayoutName]: Name extends SelectableLayout ? Selectable : Automatic }
 
 function defineLayout<T extends LayoutDefinition>(definition: NoInfer<T>): T {
@@ -224,10 +224,6 @@ export const LAYOUTS: LayoutTable = {
   }),
   'comparison': defineLayout({ fit: 'comparison', hasCaption: true, hasCodeLabels: true }),
   'stack': defineLayout({ fit: 'stack', canMerge: true, hasCodeLabels: true }),
-  'plain-list': defineLayout({ aliasOf: 'bullets' }),
-  'names': defineLayout({ aliasOf: 'cards' }),
-  'name': defineLayout({ aliasOf: 'statement' }),
-  'code-text': defineLayout({ aliasOf: 'tall-code' }),
   'end': defineLayout({
     role: 'ending',
     fit: 'text',
@@ -246,14 +242,9 @@ export const LAYOUTS: LayoutTable = {
 
 export const LAYOUT_NAMES = Object.keys(LAYOUTS) as LayoutName[]
 
-/** Returns the layout that a name stands for. */
-export function resolveLayout(name: LayoutName): LayoutName {
-  return LAYOUT_NAMES.find(other => other === LAYOUTS[name].aliasOf) ?? name
-}
-
 /** Returns the definition of the layout that a config requests, if it requests one. */
 export function getRequestedLayout({ layout }: { layout?: LayoutName }): LayoutDefinition | undefined {
-  return layout && LAYOUTS[resolveLayout(layout)]
+  return layout && LAYOUTS[layout]
 }
 
 /** Returns the role of a slide, or of the layout that a config requests. */

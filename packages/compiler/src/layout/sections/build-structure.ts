@@ -173,7 +173,6 @@ function createSection(entry: OutlineEntry, articleTitle: string, article: Artic
     ...(isEmptied(entry, article) && { isEmptied: true }),
     ...(isTocOnly(entry) && { isEmptied: true, isTocOnly: true }),
     ...(heading?.data?.isActivity && { isActivity: true }),
-    ...(heading?.data?.hasNoSlide && { hasNoSlide: true }),
     divs: heading?.data?.divs,
     firstLine: entry.firstLine,
     lastLine: getEndLine(blocks.at(-1) ?? heading!, article),

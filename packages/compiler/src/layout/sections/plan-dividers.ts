@@ -103,8 +103,6 @@ function isFlatDivider({ blocks, above }: Section, siblings: Chapter[]): boolean
 
 /** Whether a directive or the deck config refers to the slide of a heading without text, or turns it off. */
 function isLeftToAuthor(section: Section, next: Section | undefined, context: SlideContext): boolean {
-  if (section.hasNoSlide) return true
-
   const config = resolveSectionConfig(section, context)
   if (section.blocks.length > 0) return config.slide === false
 

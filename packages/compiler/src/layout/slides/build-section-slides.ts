@@ -65,7 +65,7 @@ function buildOpenQuestion(blocks: RootContent[], { section, config }: SectionIn
 function buildBareHeading(blocks: RootContent[], input: SectionInput): Slide[] | undefined {
   const { section, config, context } = input
   if (blocks.length > 0) return undefined
-  if (section.hasNoSlide || section.activityIds) return []
+  if (section.activityIds) return []
   if (isLabelOnly(section, config, context) || isEmptySection(section, config)) return []
 
   if (section.hasDivider !== false || section.level === 0 || getRole(config) === 'divider')

@@ -55,9 +55,8 @@ export function readNestedCues(list: List): string[] {
 }
 
 /** A click without a nested cue has its caption as its cue. */
-export function readCaptionCues(list: List, replacedCaptions: Record<string, string> = {}): string[] {
-  const replaced = new Map(Object.entries(replacedCaptions))
-  const captions = readCaptions(list).map(caption => replaced.get(caption) ?? caption)
+export function readCaptionCues(list: List): string[] {
+  const captions = readCaptions(list)
   return readNestedCues(list).map((cue, step) => cue || (step > 0 ? captions[step]! : ''))
 }
 
@@ -80,9 +79,20 @@ export function findCaptionList(
       'directive-not-applied',
     )
   }
-  if (used) checkCaptionCount(used, counts, article)
+  if (used && !used.data?.hasOtherPicture) checkCaptionCount(used, counts, article)
   if (used && illustration.limitsCaptions) checkCaptionLengths(used, article)
   return used
+}
+
+/** Gives a list for another picture one item for each step of this one. The last step takes any that are left over. */
+export function fitCaptionList(list: List, { captionCounts: [count] = [] }: Illustration): List {
+  if (!list.data?.hasOtherPicture || !count) return list
+
+  const children = Array.from({ length: count }, (_, step): ListItem => {
+    const items = list.children.slice(step, step === count - 1 ? undefined : step + 1)
+    return { type: 'listItem', children: items.flatMap(item => item.children) }
+  })
+  return { ...list, children }
 }
 
 function checkCaptionLengths(list: List, article: Pick<Article, 'bodyLine' | 'report'>): void {

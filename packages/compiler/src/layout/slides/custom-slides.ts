@@ -15,7 +15,7 @@ function hasHideMarker({ kind, text }: PublishedFile): boolean {
 /** Inserts hand-written Slidev slides after the slide that has the `slide: file` directive. */
 export function insertCustomSlides(slides: Slide[], { article, report, options }: TransformContext): Slide[] {
   if (options.short) return slides
-  return article.directives.reduce((all, { file, line, isOnHiddenSlide }) => {
+  return article.directives.reduce((all, { file, line }) => {
     const found = file === undefined ? undefined : options.findSlide?.(file)
     if (file === undefined || !found) return all
     if ('problem' in found) {
@@ -28,8 +28,8 @@ export function insertCustomSlides(slides: Slide[], { article, report, options }
       .at(-1)!
       .replace(/\.slide\.md$/, '')
     const { section } = all[at]!
-    // Neither hides a custom slide, but its author may have meant that, so no other output gets its content.
-    const slidesOnly = isOnHiddenSlide || found.files?.some(hasHideMarker) || undefined
+    // A marker doesn't hide a custom slide, but its author may have meant that, so no other output gets its content.
+    const slidesOnly = found.files?.some(hasHideMarker) || undefined
     const customSlides = found.slides.map(({ src, title = name }, i): Slide => {
       const id = i === 0 ? name : `${name}-${i + 1}`
       const empty = createEmptySlide(id, [createText(title)], { first: line, last: line })

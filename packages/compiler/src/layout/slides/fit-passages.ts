@@ -140,7 +140,7 @@ function continuePassage(slide: Slide, language: string): Slide[] {
   const paragraphs = blocks.filter(isProse)
   const isSelected = paragraphs.length > 0 && paragraphs.every(({ data }) => data?.passage !== undefined && !data.keys)
   const isPlaced = slide.slots.some(({ name }) => name !== 'picture')
-  if (!isSelected || isPlaced || slide.layout === 'names' || isIllustrated(slide)) return [slide]
+  if (!isSelected || isPlaced || slide.isOverview || isIllustrated(slide)) return [slide]
 
   const isText = paragraphs.length === blocks.length
   const parts = isText ? splitText(slide, paragraphs, language) : splitOffText(slide, blocks, language)

@@ -10,7 +10,7 @@ import { createParagraph, sortByOrder } from '../../model/slide.ts'
 import { isChoiceList } from '../layouts/question.ts'
 import { getRole } from '../layouts/registry.ts'
 import { excludeExcerpts, selectLead } from '../selection/excerpts.ts'
-import { findCaptionList, readCaptionCues, readCaptions, readNestedCues } from './captions.ts'
+import { findCaptionList, fitCaptionList, readCaptionCues, readCaptions, readNestedCues } from './captions.ts'
 import { createSlide } from './create-slide.ts'
 
 /** Creates a slide that shows its section's illustration. */
@@ -24,15 +24,14 @@ export function createIllustratedSlide(
 ): Slide {
   for (const { line, message, code, isNotice } of illustration.diagnostics ?? [])
     context.article.report[isNotice ? 'notify' : 'warn'](line, message, code)
-  const captions = findCaptionList(all, illustration, context.article)
-  const blocks = all.filter(block => block !== captions)
+  const captionList = findCaptionList(all, illustration, context.article)
+  const captions = captionList && fitCaptionList(captionList, illustration)
+  const blocks = all.filter(block => block !== captionList)
   const cues = blocks.find(
     (block): block is List => block.type === 'list' && block.children.length === config.steps?.length,
   )
   const ownCues = cues ? ['', ...cues.children.map(item => toPlainText(item))] : undefined
-  const captionCues =
-    captions &&
-    (ownCues ?? readCaptionCues(captions, illustration.replacedCaptions).slice(0, illustration.captionCounts?.[0]))
+  const captionCues = captions && (ownCues ?? readCaptionCues(captions).slice(0, illustration.captionCounts?.[0]))
   const nestedCues = captions && readNestedCues(captions).slice(0, illustration.captionCounts?.[0])
   // A list of the steps is the article's text, so it moves below a script.
   const backgroundCues = ownCues?.map(cue => `\n\n${cue}`.trimEnd())
@@ -57,7 +56,7 @@ export function createIllustratedSlide(
         ...(hidesText ? excludeExcerpts(lead.shown) : []),
         ...replaced.map(toAltText),
       ]),
-      cues: captionCues ?? illustration.cues ?? ownCues ?? illustration.defaultCues ?? [],
+      cues: captionCues ?? illustration.cues ?? ownCues ?? [],
       cuesWithScript: illustration.cuesWithScript ?? backgroundCues ?? nestedCues,
       illustrationClicks: illustration.clicks ?? config.steps?.length,
       props: {

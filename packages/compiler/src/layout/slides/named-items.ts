@@ -2,12 +2,11 @@ import type { Heading, List, ListItem, RootContent } from 'mdast'
 import type { NamedItem } from '../../model/blocks.ts'
 import type { Section } from '../../model/section.ts'
 import type { Slide, Slot } from '../../model/slide.ts'
-import type { GroupInput, SectionInput, SlideContext } from './create-slide.ts'
+import type { GroupInput, SectionInput } from './create-slide.ts'
 import { parseNamedItems, stripNameMarkup } from '../../model/blocks.ts'
 import { createText, mergeTextNodes, toPlainText, withData } from '../../model/nodes.ts'
 import { mergeCredits } from '../../model/slide-credits.ts'
 import { createParagraph, isParagraph, sortByOrder } from '../../model/slide.ts'
-import { removePlaceholders } from '../../transform/keep-heading-ids.ts'
 import { placeBlocks } from '../layouts/registry.ts'
 import { selectLead } from '../selection/excerpts.ts'
 import { selectDescription } from '../selection/select-text.ts'
@@ -75,9 +74,14 @@ function needsSlidePerItem(items: NamedItem[], { section, config, context }: Sec
 function createNamedItemSlides(items: NamedItem[], input: GroupInput): Slide[] {
   const { text, section, context, createGroupSlide } = input
   const { shown, notes } = selectLead(text, context)
-  const overview = createGroupSlide({ layout: 'names', body: [...shown, createNameList(items)], notes })
+  const overview = createGroupSlide({
+    layout: 'cards',
+    isOverview: true,
+    body: [...shown, createNameList(items)],
+    notes,
+  })
 
-  const listKey = getItemId(section, items[0]!, context)
+  const listKey = getItemId(section, items[0]!)
   return [overview, ...items.map(item => createItemSlide(item, listKey, input))]
 }
 
@@ -92,13 +96,13 @@ function createNameList(items: NamedItem[]): List {
 }
 
 function createItemSlide(item: NamedItem, listKey: string, { section, context }: SectionInput): Slide {
-  const id = getItemId(section, item, context)
+  const id = getItemId(section, item)
   const config = { ...mergeCredits([section.config]), ...getSlideConfig(context, id) }
   const illustration = context.illustrations.get(id)
   const { shown, notes } = selectDescription(getDescription(item), context)
 
   const part: Partial<Slide> = {
-    layout: config.layout ?? (illustration ? 'picture-text' : 'name'),
+    layout: config.layout ?? (illustration ? 'picture-text' : 'statement'),
     id,
     listKey,
     title: stripNameMarkup(item.name),
@@ -113,11 +117,8 @@ function createItemSlide(item: NamedItem, listKey: string, { section, context }:
   return createSlide(section, config, part, getLineSpan([item.item], section, context))
 }
 
-/** A released deck config names the item `cp <source>` without its placeholder. */
-function getItemId(section: Section, { name }: NamedItem, { deckConfig }: SlideContext): string {
-  const text = toPlainText(stripNameMarkup(name))
-  const releasedId = `${section.id}/${slugifyName(removePlaceholders(text))}`
-  return deckConfig?.slides?.[releasedId] ? releasedId : `${section.id}/${slugifyName(text)}`
+function getItemId(section: Section, { name }: NamedItem): string {
+  return `${section.id}/${slugifyName(toPlainText(stripNameMarkup(name)))}`
 }
 
 /** "cluster etcd" → "cluster-etcd": the part of a slide key after the heading id. */

@@ -9,7 +9,7 @@ import { mergeAfterPause } from './merge-slides.ts'
 /** Blocks that appear together. */
 interface Step {
   blocks: RootContent[]
-  follows?: 'pause' | 'solution' | 'break'
+  follows?: 'pause' | 'solution'
 }
 
 /** Notes never start a step. One HTML block can yield several marked blocks, which stay together. */

@@ -12,13 +12,7 @@ function hasAdditions({ config, directives = [], notes, mergedIds, isVerbatim = 
 }
 
 /** Returns the section of a custom slide, if it has a heading and no other content. */
-function findBareSection(
-  { source }: Slide,
-  { article, structure: { sections } }: TransformContext,
-): Section | undefined {
-  // Its own heading may be gone, and the one before it is unrelated.
-  if (article.directives.some(({ line, isOnHiddenSlide }) => line === source.first && isOnHiddenSlide)) return undefined
-
+function findBareSection({ source }: Slide, { structure: { sections } }: TransformContext): Section | undefined {
   const section = sections.findLast(({ firstLine }) => firstLine <= source.first)
   const parts = sections.filter(({ id }) => id === section?.id)
   const isBare = parts.every(({ level, blocks, hasChildren }) => level > 0 && blocks.length === 0 && !hasChildren)

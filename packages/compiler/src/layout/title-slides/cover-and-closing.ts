@@ -66,7 +66,7 @@ function createClosingSlide(structure: ArticleStructure, context: DeckContext): 
     .map(toNoteBlock)
   if (captions) {
     slide.props.captions = readCaptions(captions)
-    slide.cues = readCaptionCues(captions, illustrations.get('end')?.replacedCaptions)
+    slide.cues = readCaptionCues(captions)
     slide.cuesWithScript = readNestedCues(captions)
   }
   return { ...slide, body: blocks.slice(0, count), notes: blocks.slice(count) }

@@ -133,8 +133,7 @@ export function readPublicSource(markdown: string, file: string, deck: Deck): Pu
     const directives = section.flatMap(block => [...block.directives, ...block.slideDirectives])
     const needsSlide = index > 0 && getHeadingDepth(section[0]!) === 2 && !directives.some(({ end }) => end)
     const lacksSlide = needsSlide && !slideLines.some(line => line >= start && line < end)
-    if (lacksSlide || hidden.has(section[0]!) || directives.some(({ nthSlide, hide }) => nthSlide && hide))
-      publicLines.fill('', start - 1, end - 1)
+    if (lacksSlide || hidden.has(section[0]!)) publicLines.fill('', start - 1, end - 1)
 
     removeFinalRules(publicLines, start - 1, end - 1)
   }

@@ -1,7 +1,7 @@
 import type { DeckLayout } from '../../layout/lay-out-deck.ts'
 import type { ArticleMeta } from '../../model/article-meta.ts'
 import type { Json } from '../../model/deck-config.ts'
-import { findMovedSections } from '../../layout/links/route-aliases.ts'
+import { findMovedSections, findRenamedSlides } from '../../layout/migrations/find-redirects.ts'
 import { mergeBranding } from '../../model/branding.ts'
 import { escapeTitle } from './escape.ts'
 
@@ -13,8 +13,8 @@ export function createHeadmatter(
   configured?: Headmatter,
 ): Headmatter {
   const { article, language, structure, options } = context
-  const moved = options.short ? {} : findMovedSections(structure, slides, article.meta.bareHeadings)
-  for (const { alias, formerAlias } of slides) if (formerAlias) moved[formerAlias] = alias
+  const movedSections = options.short ? {} : findMovedSections(structure, slides, article.meta.bareHeadings)
+  const moved = { ...movedSections, ...findRenamedSlides(slides) }
 
   return {
     ...createDefaults(article.meta, language),

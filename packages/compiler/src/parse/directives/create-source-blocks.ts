@@ -1,10 +1,10 @@
 import type { Html, Nodes, RootContent } from 'mdast'
 import type { Article } from '../../model/article.ts'
-import type { Directive, PositionedDirective } from '../../model/directive.ts'
+import type { Directive } from '../../model/directive.ts'
 import type { HtmlComment } from '../../model/html-comments.ts'
 import type { SourceBlock } from '../privacy/source-block.ts'
 import { isImageBlock } from '../../model/blocks.ts'
-import { parseHtmlComment, removeHtmlComments, replaceHtmlComments } from '../../model/html-comments.ts'
+import { parseHtmlComment, replaceHtmlComments } from '../../model/html-comments.ts'
 import { createText, getStartLine, setPosition } from '../../model/nodes.ts'
 import { KEY_SENTENCE } from '../../model/sentinel-characters.ts'
 import { rewriteTree } from '../../model/tree.ts'
@@ -31,7 +31,6 @@ interface Extraction {
   noteDepth: number
 }
 
-const RE_BOUNDARY = /^\s*<!--\s*slide:\s*(?:break|end|this)\b/
 const INLINE_PARENTS = new Set<string | undefined>(['paragraph', 'heading', 'tableCell'])
 
 /** Takes the directives and speaker notes out of each top-level block. */
@@ -132,29 +131,11 @@ function addDirective(
 
   if (directive.nthSlide) {
     const targetLine = (isBlock && findNextContentLine(offset, body)) || line
-    const htmlBelow = isBlock && directive.hide ? findHtmlBelow(offset, body) : undefined
-    found.slideDirectives.push({ ...directive, line: targetLine, offset, htmlBelow })
+    found.slideDirectives.push({ ...directive, line: targetLine, offset })
   } else {
     found.directives.push({ ...directive, line, offset })
   }
   return directive
-}
-
-/** Finds the HTML blocks right below a standalone directive, up to the next break. The result counts from `offset`. */
-function findHtmlBelow(offset: number, { tree, text }: BodyTree): PositionedDirective['htmlBelow'] {
-  let span: PositionedDirective['htmlBelow']
-
-  for (const block of tree.children) {
-    const { start, end } = getSpan(block)
-    if (end <= offset) continue
-    if (block.type !== 'html') break
-
-    const html = text.slice(Math.max(start, offset), end)
-    const hasContent = !block.data?.note && removeHtmlComments(html).trim() !== ''
-    if (span && !hasContent && RE_BOUNDARY.test(html)) break
-    if (span || hasContent) span = { start: span?.start ?? Math.max(0, start - offset), end: end - offset }
-  }
-  return span
 }
 
 /** Returns the line of the content right below a standalone directive, unless it is a heading. */

@@ -63,7 +63,6 @@ export function readMeta(
 
   const meta: ArticleMeta = { authors: [], tags: [], draft: false }
   Object.assign(meta, ...parts)
-  if (renamed.length > 0) meta.hasNormalizedKeys = true
 
   return { ...meta, refused: parts.flatMap(part => part.refused ?? []) }
 }

@@ -106,7 +106,7 @@ function includeInFence(node: Code, context: IncludeContext): Code {
   const { lines, options } = file
   const origin = checkInclude(file, 'verbatim', context)
   const lang = node.lang?.includes('=') && !node.lang.startsWith('{') ? getFileLanguage(origin.address) : node.lang
-  const code = withData({ ...node, lang, value: joinLines(lines) }, { options, isNewlyRead: true })
+  const code = withData({ ...node, lang, value: joinLines(lines) }, { options })
 
   const range = { first: lines[0]!.line + 1, last: lines.at(-1)!.line + 1 }
   return markIncluded(readCodeMarks(code), [{ ...origin, range, isCode: true }])

@@ -31,7 +31,7 @@ interface Source {
   skipEnds: Span[]
 }
 
-/** Finds the text of each `slide: hide`, `slide: this, hide` and `slide: skip` that the ranges interfere with. */
+/** Finds the text of each `slide: hide` and `slide: skip` that the ranges interfere with. */
 export function findDependentSections(text: string, tree: Root, ranges: Span[], comments: Span[]): Span[] {
   const directives = comments.flatMap(comment => readDirective(text, comment) ?? [])
   const blocks = tree.children.map(readBlock)
@@ -41,8 +41,7 @@ export function findDependentSections(text: string, tree: Root, ranges: Span[], 
   const source: Source = { content: blankMarkers(text), ranges, blocks, headings, skipEnds }
 
   return directives.flatMap(comment => {
-    const { hide, skip, nthSlide } = comment.directive
-    if (hide && nthSlide) return findDependentSlide(comment, source)
+    const { hide, skip } = comment.directive
     if (hide) return findDependentSection(comment, source)
     return skip ? findDependentSkip(comment, source) : []
   })
@@ -74,12 +73,6 @@ function findDependentSkip(comment: Span, source: Source): Span[] {
   const skipped = { start, end: next?.start ?? content.length }
 
   return losesStart(comment, source) || losesEnd(skipped, skipEnds, source) ? [skipped] : []
-}
-
-/** `slide: this, hide`. Any change to its section can move the slide breaks. */
-function findDependentSlide(comment: Span, source: Source): Span[] {
-  const ownText = findOwnText(comment, source)
-  return losesText(ownText, source) || losesEnd(ownText, source.headings, source) ? [ownText] : []
 }
 
 /** `slide: hide` */

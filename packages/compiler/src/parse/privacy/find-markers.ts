@@ -43,7 +43,7 @@ const ARGUMENT = String.raw`(?:[ \t_-]{1,9}|${WRAP})(?:(?<start>start|begin)|(?<
 /** Rules out `Slide: hide the legend` and `slide: hide/show`. */
 const NO_OTHER_WORD = String.raw`(?![ \t]{0,9}[\p{L}\p{N}]|/\p{L})`
 const VERB = `(?<verb>hide|skip)(?:${ARGUMENT}|${NO_OTHER_WORD})`
-/** Such as `slide: this, hide only`. */
+/** Such as `slide: minutes 2, hide`. */
 const DIRECTIVE = String.raw`slides?[ \t]{0,9}:\s{0,80}(?:${EARLIER_OPTION}){0,4}${VERB}`
 const NOTE = String.raw`(?:<|&lt;)!--\s{0,80}(?<note>note):`
 

@@ -21,10 +21,6 @@ function findPrivateBlocks(section: SourceBlock[], next: SourceBlock | undefined
   const hasSubsections = next !== undefined && getHeadingDepth(next) > getHeadingDepth(section[0]!)
   const wholeSection = hasSubsections ? content : section
 
-  // Which text a `slide: this, hide` covers isn't known before layout, so all of it counts.
-  const hasHiddenSlide = section.some(({ slideDirectives }) => slideDirectives.some(({ hide }) => hide))
-  if (hasHiddenSlide) return wholeSection
-
   const skipped = content.filter(hasPrivateNode)
   const isAllSkipped = skipped.length > 0 && skipped.length === content.length
   return isAllSkipped ? wholeSection : skipped

@@ -17,7 +17,7 @@ const FIXES = {
   skip: 'In that file, use <!-- note: … --> instead',
 }
 
-/** Warns about each directive that reaches out of its included file. That text stays private, as in earlier releases. */
+/** Warns about each directive that reaches out of its included file. That text stays private. */
 export function reportHidingIncludes(scopes: DirectiveScope[], article: Article): void {
   const intended = new Set(scopes.flatMap(listOwnBlocks))
 

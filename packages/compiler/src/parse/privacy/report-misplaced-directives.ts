@@ -1,31 +1,21 @@
 import type { Reporter } from '../../model/diagnostics.ts'
 import type { SourceBlock } from './source-block.ts'
-import { getHeadingDepth, hasBodyText, isBlankBlock, isIncludedBy, touchesNextBlock } from './source-block.ts'
+import { getHeadingDepth, hasBodyText, isBlankBlock, isIncludedBy } from './source-block.ts'
 
 const SKIP_ABOVE_HEADING =
   'slide: skip ends at the next heading, so that section is public: move it directly below the heading'
 const SKIP_AT_END = 'slide: skip has no text below it: move it above the text to keep private'
-const HIDE_ABOVE_HEADING =
-  'slide: this, hide is above a heading, so it hides the previous slide: move it directly below the heading'
 
-/** Warns about a `skip` or a `this, hide` that has no text below it, and so misses the text that it was meant for. */
+/** Warns about a `skip` that has no text below it, and so misses the text that it was meant for. */
 export function reportMisplacedDirectives(blocks: SourceBlock[], report: Reporter): void {
   const nextBlocks = listNextBlocks(blocks)
 
   for (const [index, block] of blocks.entries()) {
     const skip = block.directives.find(directive => directive.skip)
-    const hide = block.slideDirectives.find(directive => directive.hide)
-    if (!skip && !hide) continue
+    if (!skip || block.speakerNotes.length > 0) continue
 
     const next = nextBlocks[index]
-    if (reachesText(block, next)) continue
-
-    const skipsNothing = skip !== undefined && block.speakerNotes.length === 0
-    if (skipsNothing) report.warn(skip.line, next ? SKIP_ABOVE_HEADING : SKIP_AT_END, 'not-hidden')
-
-    const previous = blocks[index - 1] ?? block
-    const isCloserToNext = touchesNextBlock(block, next) && !touchesNextBlock(previous, block)
-    if (hide && isCloserToNext) report.warn(hide.line, HIDE_ABOVE_HEADING, 'ambiguous-hide')
+    if (!reachesText(block, next)) report.warn(skip.line, next ? SKIP_ABOVE_HEADING : SKIP_AT_END, 'not-hidden')
   }
 }
 

@@ -8,7 +8,6 @@ import { findNodes, hasNode, isParent, rewriteTree } from '../../model/tree.ts'
 import { findFootnoteReferences } from '../resolve-references.ts'
 import { findHiddenBlocks, listHideScopes } from './hidden-sections.ts'
 import { filterPublicMisses } from './near-misses.ts'
-import { extendHideToIncludes } from './private-includes.ts'
 import { findDefinitions, removeOrphanedFootnotes } from './remove-orphaned-footnotes.ts'
 import { reportHidingIncludes } from './report-hiding-includes.ts'
 import { reportMisplacedDirectives } from './report-misplaced-directives.ts'
@@ -28,7 +27,7 @@ export function applyVisibility(
 
   // Each step keeps the blocks' indexes.
   const emptied = emptyHiddenBlocks(blocks, hidden)
-  const visible = extendHideToIncludes(flagSkippedBlocks(emptied), article)
+  const visible = flagSkippedBlocks(emptied)
   const isPublic = (index: number) => !hidden.has(blocks[index]!) && !visible[index]?.nodes[0]?.data?.private
 
   const removed = [...hidden].flatMap(({ nodes }) => nodes)

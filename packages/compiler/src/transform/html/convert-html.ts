@@ -8,7 +8,7 @@ import { markCentredCaption, markTextBelowImage } from './centred-captions.ts'
 import { collapseForeignElements } from './collapse-foreign-elements.ts'
 import { parseFigureMarkdown } from './figure-markdown.ts'
 import { toBlocks } from './html-to-blocks.ts'
-import { hasOnlyEmbeddedPages, RE_NON_RENDERED, RE_TAG, sanitizeHtml } from './sanitize-html.ts'
+import { RE_NON_RENDERED, RE_TAG, sanitizeHtml } from './sanitize-html.ts'
 
 /** The HTML parser's output is converted recursively. */
 const MAX_HTML_DEPTH = 500
@@ -60,10 +60,7 @@ function convertBlock(block: RootContent, article: Article, closed: Set<string>)
   assertDepth(findNodes(sanitized, 'html'), block, article)
 
   const parsed = sanitized.flatMap(node => (node.type === 'html' ? parseFigureMarkdown(node) : node))
-  const converted = copyPosition(markTextBelowImage(toBlocks(parsed), block), block, anchors)
-
-  const isEmbed = hasOnlyEmbeddedPages([...found, ...findNodes(block, 'text')].map(({ value }) => value).join(''))
-  return isEmbed ? rewriteTree(converted, { exit: node => withData(node, { isNewlyRead: true }) }) : converted
+  return copyPosition(markTextBelowImage(toBlocks(parsed), block), block, anchors)
 }
 
 function sanitizeNode(node: Html, isBlock: boolean, article: Article, closed: Set<string>): Html[] {

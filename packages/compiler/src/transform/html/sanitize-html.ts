@@ -12,7 +12,6 @@ const RE_EMBEDDED = new RegExp(
 )
 /** Such as a tracker, whose URL no reader sees. */
 const RE_INVISIBLE = /\s(?:(?:width|height)=["']?[01](?:px)?(?![\w.%])|aria-hidden=["']?true)/i
-const RE_PLAIN_FRAME = /^<iframe(?=[^>]*\ssrc=["']?https?:)[^>]+>\s*<\/iframe/i
 const RE_REMOTE_URL = /^https?:\/\/[^\s<>]+$/i
 /** A single letter is a Windows drive. */
 const RE_SCHEME = /^(?!file:)[a-z][a-z\d+.-]+:/i
@@ -56,12 +55,6 @@ function convertEmbeddedPages(html: string, report: (what: string) => void): str
     // A tag on its own may be in the middle of a sentence.
     return element === html ? content : `<p>${content}</p>`
   })
-}
-
-/** Whether HTML shows only embedded pages, and not just an empty remote `<iframe>`. */
-export function hasOnlyEmbeddedPages(html: string): boolean {
-  const pages = [...html.matchAll(RE_EMBEDDED)].filter(([element, name]) => name && !RE_PLAIN_FRAME.test(element))
-  return pages.length > 0 && html.replace(RE_EMBEDDED, '').replace(RE_TAG, '').trim() === ''
 }
 
 /** Removes disallowed HTML. Unknown tags become text, as do never-closed tags that a sentence merely mentions. */

@@ -1,10 +1,6 @@
 /** What a diagram's drawing depends on besides its source. It travels as a last comment, so caches include it. */
 export interface DiagramContext {
   isOutline?: true
-  /** A `slide: this, hide` is in its section, so it must keep its width. */
-  isNearHiddenSlide?: true
-  /** One is anywhere in its article, so it must keep its size. Any change to a diagram's size goes behind this flag. */
-  keepsReleasedRenderer?: true
   /** The height in px that other blocks leave on its slide. */
   maxHeight?: number
   /** The sources of the consecutive diagrams that repeat one picture, including this one. */

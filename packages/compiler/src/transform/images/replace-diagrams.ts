@@ -21,19 +21,12 @@ function listDiagrams(article: Article): Map<Nodes, string> {
   const series = findDiagramSeries(sources)
 
   const isOutline = hasOutlineName(article.file) || undefined
-  const headings = blocks.flatMap(node => (node.type === 'heading' ? getStartLine(node, article) : []))
-  const findSection = (line: number): number => headings.findLastIndex(start => start <= line)
-  const hiding = new Set(article.slideDirectives.flatMap(({ hide, line }) => (hide ? findSection(line) : [])))
-  // A hidden slide can span headings, so a directive in any section counts.
-  const keepsReleasedRenderer = hiding.size > 0 || undefined
   const withoutOtherDiagrams = (node: Code) => blocks.filter(block => block === node || !isDiagram(block))
 
   return new Map(
     diagrams.map((node, index) => {
-      const hidesSlide = hiding.has(findSection(getStartLine(node, article)))
-      const isNearHiddenSlide = (!isOutline && hidesSlide) || undefined
-      const maxHeight = isOutline && !hidesSlide ? measureDiagramRoom(node, withoutOtherDiagrams(node)) : undefined
-      const context = { isOutline, isNearHiddenSlide, keepsReleasedRenderer, maxHeight, series: series[index] }
+      const maxHeight = isOutline ? measureDiagramRoom(node, withoutOtherDiagrams(node)) : undefined
+      const context = { isOutline, maxHeight, series: series[index] }
       return [node, appendDiagramContext(sources[index]!, context)]
     }),
   )

@@ -124,13 +124,12 @@ export function resolveImages(article: Article, { language, findImage }: Normali
     return removeBlockBadges(block)
   }
 
-  const marked = rewriteTree(article.tree.children.map(dropBadges), { enter: node => markMediaParagraph(node, locate) })
-  const blocks = rewriteTree(marked, { enter: chooseSources })
+  const blocks = rewriteTree(article.tree.children.map(dropBadges), { enter: chooseSources })
   const children = rewriteTree(blocks, { enter: node => resolveNode(node, false) })
   return { ...article, tree: { ...article.tree, children } }
 }
 
-export function withFile(image: Image, { url, drawing, isNewlyRead, ...data }: FoundImage): Image {
+export function withFile(image: Image, { url, drawing, isIndirect, ...data }: FoundImage): Image {
   return {
     ...image,
     url,
@@ -140,23 +139,6 @@ export function withFile(image: Image, { url, drawing, isNewlyRead, ...data }: F
 
 function isMedia({ url }: Image): boolean {
   return isMediaFile(getFileName(url))
-}
-
-function isNewlyFound({ url, data }: Image, locate: ImageLookup): boolean {
-  const found = data?.private || isRemoteUrl(url) ? undefined : locate(url)
-  return found !== undefined && 'url' in found && !isPlainImage(found)
-}
-
-function markMediaParagraph(node: Nodes, locate: ImageLookup): Nodes | undefined {
-  // A private file is never read.
-  if (node.data?.private) return node
-  if (node.type !== 'paragraph') return undefined
-
-  const urls = findNodes(node, 'image')
-    .filter(image => isMedia(image) || isNewlyFound(image, locate))
-    .map(({ url }) => (isRemoteUrl(url) ? normalizeRemoteUrl(url) : url))
-  const hasText = urls.length > 0 && findNodes(node, 'text').some(({ value }) => value.trim() !== '')
-  return urls.length > 0 && !hasText ? withData(node, { mediaUrls: urls }) : node
 }
 
 /** Creates the placeholder for a missing image: its file name, with its alt text below. */

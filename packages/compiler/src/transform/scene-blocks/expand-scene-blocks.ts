@@ -11,7 +11,7 @@ import { addDirectives, hasEndBetween } from '../directives/add-directives.ts'
 import { describePrivateFile, listFileArguments, readCodeFile, readCodeTitle } from './code-files.ts'
 import { parseSceneBlock, SCENE_BLOCK, SceneBlockError } from './parse-scene-block.ts'
 
-/** A block without such a command is ordinary code, as it was in earlier releases. */
+/** A block without such a command is ordinary code. */
 const RE_COMMAND = /\bkubectl\b|^\W*(?:k|stop|start|cut|heal) [a-z]/m
 
 const getOffset = ({ position }: Nodes): number => position?.start.offset ?? 0

@@ -4,8 +4,8 @@ import type { TagArguments } from './tag-arguments.ts'
 const RE_TAG_START = /<(?=[a-z])/gi
 
 /**
- * The components of 0.13.0 without a directive, except those whose names other sites use too, such as `Diagram`. The list
- * only words a warning, and is frozen: don't add new illustrations.
+ * Components without a directive, except those whose names other sites use too, such as `Diagram`. The list only words a
+ * warning, so it needn't have every illustration.
  */
 const OTHER_COMPONENTS = new Set([
   'BareMetal',
@@ -17,7 +17,6 @@ const OTHER_COMPONENTS = new Set([
   'ControlPlaneOutage',
   'EtcdKeys',
   'EtcdQuorum',
-  'ExamOverview',
   'ExamPaths',
   'FirstCard',
   'FiveChecks',
@@ -28,14 +27,12 @@ const OTHER_COMPONENTS = new Set([
   'OrderOrGoal',
   'PodStartup',
   'PowerCut',
-  'SameDoor',
   'ServiceAddress',
   'SixPictures',
   'StaticPods',
   'TerminalSession',
   'UsageOrRequests',
   'WhoRunsWhat',
-  'WorkerNode',
   'WrongChain',
 ])
 

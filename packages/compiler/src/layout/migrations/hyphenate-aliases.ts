@@ -2,7 +2,7 @@ import type { Slide } from '../../model/slide.ts'
 import type { TransformContext } from '../transform-context.ts'
 import { slug } from 'github-slugger'
 import { toPlainText } from '../../model/nodes.ts'
-import { toRouteAlias } from './route-aliases.ts'
+import { toRouteAlias } from '../links/route-aliases.ts'
 
 const RE_SPECIAL_SPACES = /[^\S ]+/
 

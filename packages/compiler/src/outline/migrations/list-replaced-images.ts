@@ -1,16 +1,14 @@
 import type { Image, RootContent } from 'mdast'
-import type { Article } from '../model/article.ts'
-import type { HiddenParts } from '../model/hidden-parts.ts'
-import type { ImageLookup } from '../model/image-lookup.ts'
-import { createReporter } from '../model/diagnostics.ts'
-import { getStartLine } from '../model/nodes.ts'
-import { isRemoteUrl } from '../model/remote-url.ts'
-import { findNodes } from '../model/tree.ts'
-import { applyTransforms } from '../transform/article-transform.ts'
-import { removeDarkVariants } from '../transform/images/dark-variants.ts'
-import { ARTICLE_TRANSFORMS } from '../transform/normalize-article.ts'
-import { listPublicBlocks } from '../transform/public-content.ts'
-import { removeHiddenParts } from './remove-hidden-parts.ts'
+import type { Article } from '../../model/article.ts'
+import type { ImageLookup } from '../../model/image-lookup.ts'
+import { createReporter } from '../../model/diagnostics.ts'
+import { getStartLine } from '../../model/nodes.ts'
+import { isRemoteUrl } from '../../model/remote-url.ts'
+import { findNodes } from '../../model/tree.ts'
+import { applyTransforms } from '../../transform/article-transform.ts'
+import { removeDarkVariants } from '../../transform/images/dark-variants.ts'
+import { ARTICLE_TRANSFORMS } from '../../transform/normalize-article.ts'
+import { listPublicBlocks } from '../../transform/public-content.ts'
 
 export interface ReplacedImage {
   image: Image
@@ -21,7 +19,6 @@ export interface ReplacedImage {
 interface ReplacedImageOptions {
   language: string
   findImage: ImageLookup
-  hiddenParts: HiddenParts | undefined
 }
 
 /** Repeats each image in a paragraph of its own, where no pass takes it for a variant or a badge of its neighbour. */
@@ -47,7 +44,7 @@ function repeatImages(article: Article): Article {
 export function listReplacedImages(
   original: Article,
   blocks: RootContent[],
-  { language, findImage, hiddenParts }: ReplacedImageOptions,
+  { language, findImage }: ReplacedImageOptions,
 ): ReplacedImage[] {
   const transforms = ARTICLE_TRANSFORMS.map(transform => (transform === removeDarkVariants ? repeatImages : transform))
   const findLocalImage: ImageLookup = url => (isRemoteUrl(url) ? { problem: 'is remote' } : findImage(url))
@@ -57,7 +54,7 @@ export function listReplacedImages(
     const unreported = { ...original, report: createReporter(original.file) }
     const article = applyTransforms(unreported, transforms, { language, findImage: lookup, diagrams: new Map() })
 
-    return listPublicBlocks(removeHiddenParts(article, hiddenParts, 'text')).flatMap(block =>
+    return listPublicBlocks(article).flatMap(block =>
       findNodes(block, 'image')
         .filter(({ url }) => !shown.has(url))
         .map(image => ({ image, line: getStartLine(block, article) })),

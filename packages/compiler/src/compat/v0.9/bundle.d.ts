@@ -1,1 +1,0 @@
-export { resolveHiddenParts } from './index.ts'

@@ -87,7 +87,6 @@ export default antfu(
       'talk/article/**',
       '.podium/**',
       '**/fixtures/**',
-      '**/v0.9/bundle.js',
       'bin/config.d.ts',
       'public/**',
       'snippets/**',

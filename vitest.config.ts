@@ -21,7 +21,7 @@ const NATIVE_SOURCES = [
   /packages\/kubernetes\/(?!test\/|src\/(?:addon|entries|reading-view|slide)\/).+\.ts$/,
   /packages\/components\/src\/(?:scheduler|watch)\/.+\.ts$/,
   /packages\/live\/src\/(?!ui\/|exercises\/ui\/).+\.ts$/,
-  /packages\/scenes\/src\/(?:compat|draw|frames)\/.+\.ts$/,
+  /packages\/scenes\/src\/(?:draw|frames)\/.+\.ts$/,
 ]
 
 /** Node loads them once per worker, and runs them faster than Vitest. Not in watch mode, which would miss their changes. */

@@ -9,8 +9,6 @@ export interface CompileOptions {
   language?: string
   /** The deck's entry in a deck config, with options for individual slides. */
   deckConfig?: DeckEntry
-  /** @deprecated Use `deckConfig`. */
-  plan?: DeckEntry
   /** Slidev headmatter that overrides the compiler's defaults. */
   headmatter?: { [key: string]: Json }
   /** Keeps only the slides marked `short`. */

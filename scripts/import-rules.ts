@@ -38,10 +38,6 @@ const PACKAGE_BY_ALIAS = new Map([
 /** `#scene` is for the scenes that users add. `#snippets` lets an illustration read its input without the simulator. */
 const TALK_ENTRY_POINTS = ['#kubernetes/scenes', '#kubernetes/drawing', '#scene', '#snippets']
 
-/** Code for earlier releases. Its entry points are the index, for scenes, and the files in talk/. */
-const RE_COMPAT = /^packages\/(?:kubernetes|scenes)\/src\/compat\//
-const RE_COMPAT_ENTRY = /\/compat\/(?:index\.ts$|talk\/)/
-
 /** The loader, and the YAML files that users edit. */
 const RE_TOP_LEVEL_FILE = /^(?:bin|snippets)\//
 /** Slidev loads these for any article, which must work without the extension. */
@@ -55,7 +51,6 @@ const MESSAGES = {
   upwards: '{{path}} is higher up than this file. See docs/architecture.md.',
   laterStage: '{{path}} runs after this stage. See packages/compiler/README.md.',
   internals: '{{path}} is internal to its package. Import it through an entry point, such as #cluster/etcd.',
-  compat: '{{path}} is only for the scenes of earlier releases. Use the hook in compat/index.ts.',
   leavesPackage: 'This package must not import {{path}} or anything else outside its folder.',
   talk: 'Export {{path}} from #kubernetes/scenes or #kubernetes/drawing, and import it from there.',
 }
@@ -128,10 +123,6 @@ function checkTopLevelImport(file: string, { specifier, path, isEntryPoint }: Re
 }
 
 function findViolation(file: string, imported: ResolvedImport): Violation {
-  const { path } = imported
-  const mayImportCompat = RE_COMPAT.test(file) || file.startsWith('tests/migrations/')
-  if (RE_COMPAT.test(path) && !RE_COMPAT_ENTRY.test(path) && !mayImportCompat) return 'compat'
-
   const own = getPackage(file)
   return own ? checkPackageImport(file, own, imported) : checkTopLevelImport(file, imported)
 }

@@ -59,7 +59,7 @@ async function writePackage(folder: string): Promise<void> {
 
 await runAndReport(async () => {
   const folder = join(projectRoot, 'dist/cluster')
-  await writeOutputFolder({ path: folder, listReleasedFiles: () => [] }, writePackage)
+  await writeOutputFolder({ path: folder }, writePackage)
   const output = execFileSync('npm', ['pack', '--json', '--pack-destination', '..'], {
     cwd: folder,
     encoding: 'utf8',

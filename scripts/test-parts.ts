@@ -39,8 +39,6 @@ export const TEST_PARTS: Record<string, string[]> = {
     'tests/e2e/guard.',
     'tests/e2e/hostile-articles.',
     'tests/e2e/privacy.',
-    'tests/full/hidden-slides.',
-    'tests/repo/hide-',
   ],
   'compiler': [
     'packages/compiler/',

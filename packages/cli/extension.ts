@@ -1,7 +1,5 @@
 /** The hooks that `#extension` implements. */
 export type {
-  CaptionExtension,
-  CaptionSources,
   ClientExtension,
   ClusterOptions,
   DeckPlayground,
@@ -10,6 +8,7 @@ export type {
   ExtensionContent,
   IllustrationContext,
   IllustrationFailure,
+  MigrationExtension,
   PrintExtension,
   ReadingExtension,
   ReadingViewHooks,

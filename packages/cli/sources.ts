@@ -2,5 +2,4 @@
 export { createTextLookup } from './src/deck/include-lookup.ts'
 export { readSource } from './src/deck/read-source.ts'
 export { createSiteResolver } from './src/deck/resolve-site-generator-paths.ts'
-export type { CompiledSource } from './src/deck/types.ts'
 export { findTalkCaptions } from './src/slidev/borrow-captions.ts'

@@ -1,6 +1,5 @@
 /** Reads the message catalogues, in Node. */
 export { getCatalog } from './src/locales/catalogs.ts'
-export { FALLBACK_SUFFIX } from './src/locales/fallback.ts'
 export {
   listCatalogFiles,
   listLanguages,

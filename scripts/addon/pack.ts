@@ -1,5 +1,4 @@
 import { execFile } from 'node:child_process'
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'
 import { promisify } from 'node:util'
@@ -28,20 +27,9 @@ const BUILDERS: Record<string, () => Promise<void>> = {
   unfold: () => pack('unfold', writeUnfoldAddon),
 }
 
-/** Earlier releases wrote no manifest, but the generated package.json lists what belongs to the package. */
-function listPackageFiles(folder: string): string[] {
-  const path = join(folder, 'package.json')
-  const { name = '', files = [] } = existsSync(path) ? JSON.parse(readFileSync(path, 'utf8')) : {}
-  if (!/^slidev-addon-(?:podium|unfold)/.test(name)) return []
-  const packaged = new Set(['package.json', 'README.md', 'LICENSE', ...files])
-  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .map(file => file.replaceAll('\\', '/'))
-    .filter(file => packaged.has(file.split('/')[0]))
-}
-
 async function pack(name: string, write: (folder: string) => Promise<void>): Promise<void> {
   const folder = join(projectRoot, 'dist', name)
-  await writeOutputFolder({ path: folder, listReleasedFiles: listPackageFiles }, write)
+  await writeOutputFolder({ path: folder }, write)
   const { stdout } = await promisify(execFile)('npm', ['pack', '--json', '--pack-destination', '..'], {
     cwd: folder,
     shell: process.platform === 'win32',

@@ -16,7 +16,7 @@ import { ref } from 'vue'
 const cpu = ref(1)
 const nodes = [
   { name: 'small', cpu: 4, memory: '16Gi' },
-  { name: 'large', cpu: 16, memory: '32Gi', used: { cpu: 8, memory: '4Gi' } },
+  { name: 'large', cpu: 16, memory: '32Gi', requested: { cpu: 8, memory: '4Gi' } },
 ]
 </script>
 

@@ -13,7 +13,7 @@ import { test } from './fixtures.ts'
 import { serveFolder } from './serve.ts'
 
 const TEXT = `${'A probe asks a container whether it is well. '.repeat(8)}\n\n`.repeat(5)
-const ARTICLE = `# Health checks\n\n## Probes\n\n${TEXT}## Traffic\n\n### Readiness\n\n<!-- slide: task who-deletes -->
+const ARTICLE = `# Health checks\n\n## Probes\n\n${TEXT}## Traffic\n\n### Readiness\n\n<!-- slide: exercise who-deletes -->
 
 ${TEXT}## Glossary\n\n- **Probe**: a repeated check.\n`
 

@@ -124,11 +124,9 @@ it('continues where the student stopped, and copies their results', async () => 
   await page.getByRole('button', { name: 'My results, 0%' }).waitFor()
 })
 
-it('imports an earlier release’s progress and colour scheme once', async () => {
-  const stored = { 'podium-tasks': '["hello"]', 'podium-exercise:scale': '{}', 'podium-scheme': 'dark' }
+it('imports an earlier release’s progress once', async () => {
+  const stored = { 'podium-tasks': '["hello"]', 'podium-exercise:scale': '{}' }
   const page = await open('', stored)
-  expect(await page.locator('html.dark').count()).toBe(1)
-  await page.getByRole('button', { name: 'Dark mode' }).click()
   await page.getByRole('button', { name: 'Copy my results' }).click()
   expect(await page.getByRole('textbox', { name: 'Results' }).inputValue()).toContain(
     '[x] Exercise hello\n[ ] Exercise scale (started)',
@@ -137,7 +135,6 @@ it('imports an earlier release’s progress and colour scheme once', async () =>
   await page.getByRole('button', { name: 'Reset progress' }).click()
   await page.reload()
   await page.getByRole('button', { name: 'My results, 0%' }).waitFor()
-  expect(await page.locator('html.dark').count()).toBe(0)
   expect(await page.evaluate(() => localStorage.getItem('podium:/one/ exercise:scale'))).toBeNull()
 })
 

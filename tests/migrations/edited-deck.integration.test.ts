@@ -20,6 +20,7 @@ import { isFullRun } from '../../packages/compiler/test/sweep.ts'
 import { createClone, FIXTURES, readText, removeScenes } from '../talk/create-clone.ts'
 
 const RE_SCENE_TAG = /<(?:Scene|EtcdWatch|SchedulerDecision)\s/
+const RE_REDRAWN_TAG = /<(?:SameDoor|WorkerNode|ThenAndNow|ExamOverview)\s/g
 
 const released = readText(FIXTURES, '9d3ebe8a/slides.md')
 const edited =
@@ -36,22 +37,10 @@ const editedFence = releasedWithFences.replace(
 const releasedWithParts = readText(FIXTURES, '0.11.0/slides.md')
 const editedParts = releasedWithParts.replace('# Four words you’ll need', '# Vocabulary')
 
-const WRAPPER = "<script setup>import Words from './FourWords.vue'</script><template><Words /></template>"
+const WRAPPER = '<template><FourWords /></template>'
 const WRAPPER_SLIDE = '\n---\nlayout: picture\nrouteAlias: mine\n---\n\n# Mine\n\n::picture::\n\n<Mine />\n'
 const MARKET_SLIDE =
-  '\n---\nlayout: picture\nrouteAlias: market\n---\n\n# Market\n\n::picture::\n\n<MyMarket view="market" />\n'
-
-/** What a user kept of 0.11.0: its config, and a copy of an illustration. */
-const KEPT_FILES = {
-  'deck.config.ts': 'deck.config.ts',
-  'components/illustrations/ThenAndNow.vue': 'components/illustrations/MyMarket.vue',
-  'talk/components/illustrations/french-market.ts': 'talk/components/illustrations/my-market.ts',
-}
-
-function addKeptFiles(clone: string): void {
-  for (const [from, to] of Object.entries(KEPT_FILES))
-    writeFileSync(join(clone, to), readText(FIXTURES, '0.11.0', from).replace('french-market.ts', 'my-market.ts'))
-}
+  '\n---\nlayout: picture\nrouteAlias: market\n---\n\n# Market\n\n::picture::\n\n<ThenAndNow view="market" />\n'
 
 /** A slide's pages have labels such as `25` or `25.1`. */
 function getSlidePages({ pages, labels }: PdfContent, slideIndex: number): string[] {
@@ -127,9 +116,10 @@ async function exportEditedDeck(clone: string, deck: string) {
   const { status, stderr } = spawnSync(process.execPath, args, { cwd: clone, encoding: 'utf8' })
   expect(status, stderr).toBe(0)
   expect(readText(clone, 'slides.md')).toBe(deck)
-  expect
-    .soft(stderr.match(/^.*warning: .*/gm))
-    .toEqual([expect.stringContaining('slides.md: edited by hand, so Podium uses it')])
+  const warnings = stderr.match(/^.*warning: .*/gm) ?? []
+  const [changed, others] = [true, false].map(is => warnings.filter(line => line.includes('the picture of') === is))
+  expect.soft(others).toEqual([expect.stringContaining('slides.md: edited by hand, so Podium uses it')])
+  expect.soft(changed).toHaveLength(deck.match(RE_REDRAWN_TAG)!.length)
 
   const pdf = await readPdf(readFileSync(join(clone, 'dist/slides.en.pdf')))
   const { slides } = parseSync(deck, 'slides.md')
@@ -141,11 +131,8 @@ async function exportEditedDeck(clone: string, deck: string) {
 
 it('exports a deck of 0.10.0 with an edited Mermaid block', { timeout: 600_000 }, async () => {
   const clone = createClone()
-  // Starting Slidev is slow, so this export also covers what users added to clones of 8beba6ae and 0.11.0.
-  addKeptFiles(clone)
   removeScenes(clone)
   writeFileSync(join(clone, 'components/Mine.vue'), WRAPPER)
-  writeFileSync(join(clone, 'snippets/nodes.yaml'), readText(FIXTURES, '8beba6ae/nodes.yaml'))
 
   const { pdf, slides } = await exportEditedDeck(clone, editedFence + WRAPPER_SLIDE + MARKET_SLIDE)
   const getText = (id: string) =>
@@ -154,7 +141,7 @@ it('exports a deck of 0.10.0 with an edited Mermaid block', { timeout: 600_000 }
       slides.findIndex(({ frontmatter }) => frontmatter.routeAlias === id),
     ).join(' ')
   expect.soft(getText('two-doors')).toContain('Shoppers')
-  expect.soft(getText('which-node')).toContain('gpu-1')
+  expect.soft(getText('which-node')).toContain('node-2')
   expect.soft(getText('market')).toContain('Rancher')
   expect.soft(getText('mine')).toContain(findTalkCaptions('FourWords', {}, 'en')!.at(-1))
 

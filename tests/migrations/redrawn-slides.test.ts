@@ -1,17 +1,19 @@
-/** The slides whose steps had other topics in a release: the captions that their tags borrow, and merging their edits. */
+/** A stored slides.md, edited on a slide whose picture Podium has since redrawn. */
+import { join } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { describe, expect, it } from 'vitest'
 import { projectRoot } from '#base/paths'
-import { compile } from '#compiler'
+import { buildReadingView, compile } from '#compiler'
 import talk from '../../deck.config.ts'
 import { removeChecksums } from '../../packages/cli/src/deck/deck-checksum.ts'
 import { listHiddenText, RE_PODIUM_COMMENT, readSplitText } from '../../packages/cli/src/deck/merge/hidden-text.ts'
 import { addPartChecksums, mergeDecks } from '../../packages/cli/src/deck/merge/merge-decks.ts'
-import { readNamedSources } from '../../packages/cli/src/named-diagrams.ts'
+import { checkTags } from '../../packages/cli/src/deck/tags/check-tags.ts'
+import { replaceRedrawnPictures } from '../../packages/cli/src/migrations/replace-redrawn-pictures.ts'
+import { followSlides } from '../../packages/cli/src/reading-view/follow-slides.ts'
+import { readSlideFigures } from '../../packages/cli/src/reading-view/read-slide-figures.ts'
 import { borrowCaptions, findTalkCaptions } from '../../packages/cli/src/slidev/borrow-captions.ts'
-import { convertFencesToTags } from '../../packages/cli/src/slidev/fences/named-fences.ts'
-import { readComponentTags } from '../../packages/cli/src/slidev/read-component-tags.ts'
-import { listFormerPictures } from './former-pictures.ts'
+import { restoreDeck } from '../../packages/cli/src/slidev/restore-deck.ts'
 import { FIXTURES, readText } from '../talk/create-clone.ts'
 
 const released = readText(FIXTURES, '0.12.0/slides.md')
@@ -43,47 +45,97 @@ function editTitle(deck: string, id: string): string {
   return deck.replace(new RegExp(`routeAlias: ${id}\n[^]*?\n\n# `), '$&EDITED ')
 }
 
-const formerPictures = [
-  ...listFormerPictures('0.12.0').filter(({ picture }) => picture.options.component),
-  ...listFormerPictures('0.13.0'),
-]
+const matchNewPicture = (id: string) => expect.stringMatching(`^slides\\.md:\\d+: slide "${id}" has a new picture`)
 
-describe.each(formerPictures)('$id of $release', ({ id, picture, currentId, release }) => {
-  const former = release === '0.12.0' ? released : lastReleased
+describe.each([
+  ['the-service', released, '<ServiceAddress />'],
+  ['worker-node', released, '<PodStartup />'],
+  ['map-etcd', released, '<EtcdKeys view="members" />'],
+  ['exams', released, '<ExamPaths view="roles" />'],
+  ['exams', lastReleased, '<ExamPaths view="roles" />'],
+])('%s (%#)', (id, stored, tag) => {
+  it('keeps an edited caption under today’s picture, with one warning', () => {
+    const edited = editCaption(stored, id)
+    const { text, warnings } = mergeDecks(edited, { text: current, hidden }, 'slides.md')
 
-  it.each([
-    [picture.id, former],
-    [currentId, current],
-  ])('lends %s its own captions', (captionId, deck) => {
-    const { content, captions } = readSlide(deck, id)
-    const tag = convertFencesToTags(content, readNamedSources('en')).split('\n').at(-1)!
-    const { component, props } = readComponentTags(tag)[0]!
-    const frontmatter = {}
-    borrowCaptions(tag, frontmatter)
-
-    expect(frontmatter).toEqual({ borrowedCaptions: { [captionId]: captions } })
-    expect(findTalkCaptions(component, props, 'en')).toEqual(captions)
+    expect(warnings).toEqual([matchNewPicture(id)])
+    expect(readSlide(text, id).content).toBe(readSlide(current, id).content)
+    expect(readSlide(text, id).captions).toEqual(readSlide(edited, id).captions)
+    expect(merge(text)).toBe(text)
   })
 
-  it.each([
-    ['caption', editCaption],
-    ['title', editTitle],
-  ])('keeps the former slide until its edited %s is undone', (_, edit) => {
-    const edited = edit(former, id)
-    const mergedTwice = merge(merge(edited), editCaption(current, id).replace('EDITED', 'Later'))
+  it('shows today’s picture and captions under an edited title', async () => {
+    const { content, captions } = readSlide(await restoreDeck(merge(editTitle(stored, id)), 'slides.md'), id)
 
-    expect(readSlide(mergedTwice, id)).toEqual(readSlide(edited, id))
-    expect(readSlide(merge(mergedTwice.replace('EDITED ', '')), id)).toEqual(readSlide(current, id))
+    expect(content).toContain('# EDITED ')
+    expect(content).toContain(tag)
+    expect(captions).toEqual(readSlide(current, id).captions)
   })
+})
+
+it.each(['control-plane', 'two-doors'])('keeps an edited caption under the new diagram of %s', id => {
+  const edited = editCaption(lastReleased, id)
+  const { text, warnings } = mergeDecks(edited, { text: current, hidden }, 'slides.md')
+
+  expect(warnings).toEqual([matchNewPicture(id)])
+  expect(readSlide(text, id)).toEqual({ ...readSlide(current, id), captions: readSlide(edited, id).captions })
+})
+
+it('keeps the market’s picture and captions under an edited title', async () => {
+  const edited = editTitle(released, 'then-and-now')
+  const { content, captions } = readSlide(await restoreDeck(merge(edited), 'slides.md'), 'then-and-now')
+
+  expect(content).toContain('<MarketCases />')
+  expect(captions).toEqual(readSlide(edited, 'then-and-now').captions)
+})
+
+it.each([
+  ['<SameDoor class="mine" :at="1"/>', '<ServiceAddress class="mine" :at="1" />'],
+  ['<worker-node></worker-node>', '<PodStartup />'],
+  ['<ThenAndNow />', '<BareMetal />'],
+  ['<ClusterStar />\n<Landscape />', '<ClusterStrand view="whole" />\n<LandscapeLayers />'],
+  ['A<CoverArt seed="a" />', 'A'],
+  ['We had `<SameDoor />`.\n\n```vue\n<SameDoor />\n```', 'We had `<SameDoor />`.\n\n```vue\n<SameDoor />\n```'],
+])('shows %j as %j', (stored, shown) => {
+  expect(replaceRedrawnPictures(stored)).toBe(shown)
+})
+
+it('names each slide that still has the tag of a deleted picture', async () => {
+  const entry = join(projectRoot, 'slides.md')
+  const text = merge(editTitle(released, 'worker-node'))
+  const deck = { entry, text, language: 'en', assets: new Map(), slidevRoots: [] }
+  const line = text.split('\n').indexOf('<WorkerNode />') + 1
+
+  expect(await checkTags(new Map([[entry, text]]), deck)).toMatchObject([
+    { severity: 'warning', line, message: expect.stringMatching(/slide "worker-node" has changed.*<PodStartup \/>$/) },
+  ])
+}, 60_000)
+
+it('shows edited captions under today’s picture in the reading view', async () => {
+  const edited = editCaption(editTitle(released, 'the-service'), 'the-service')
+  const { text } = mergeDecks(edited, { text: current, hidden }, 'slides.md')
+  const deckFigures = await readSlideFigures(text, 'slides.md', { language: 'en', includePortrait: false })
+  const reading = buildReadingView(source, { file: article, deckConfig: talk.decks[0] })
+
+  expect(followSlides(reading, deckFigures).find(({ id }) => id === 'the-service')).toMatchObject({
+    config: { component: 'ServiceAddress' },
+    captions: readSlide(edited, 'the-service').captions,
+  })
+})
+
+it.each(['EtcdKeys', 'ExamPaths'])('lends <%s> without a view the captions of its slide', name => {
+  const frontmatter = {}
+  borrowCaptions(`<${name} />`, frontmatter)
+  const { captions } = readSlide(current, name === 'EtcdKeys' ? 'map-etcd' : 'exams')
+
+  expect(frontmatter).toEqual({ borrowedCaptions: { [name]: captions } })
+  expect(findTalkCaptions(name, {}, 'en')).toEqual(captions)
 })
 
 it.each([
   ['Mermaid block', 'two-doors', 'visitors(Users)', 'visitors(Shoppers)'],
   ['diagram title', 'control-plane', 'accTitle: The eight', 'accTitle: Our'],
-  ['key step', 'two-doors', 'keyStep: 3', 'keyStep: 2'],
-  ['cue', 'control-plane', '[click] These decide', '[click] They decide'],
   ['scene block', 'rolling-update', 'nginx=nginx:1.28', 'nginx=nginx:1.29'],
-  ['scene’s cue', 'rolling-update', '[click] S is Ready', '[click] Look at S'],
 ])('keeps a slide of 0.13.0 with an edited %s', (_, id, from, to) => {
   const edited = lastReleased.replace(from, to)
 
@@ -94,6 +146,7 @@ it.each([
 it.each([
   ['0.12.0', released],
   ['0.13.0', lastReleased],
+  ['0.14.0', readText(FIXTURES, '0.14.0/slides.md')],
 ])('keeps an edit on every slide of %s', (_, deck) => {
   const edited = deck.replaceAll(/^routeAlias: .*\n/gm, '$&mine: true\n')
   expect(merge(edited).split('mine: true')).toHaveLength(edited.split('mine: true').length)
@@ -128,14 +181,13 @@ it('redraws a slide whose edit doesn’t depend on its steps', () => {
   expect(readSlide(merge(edited), 'exams')).toEqual(readSlide(current, 'exams'))
 })
 
-it.each(['worker-node', 'two-doors'])('warns if a Git merge leaves former captions under the new %s', id => {
-  const { captions } = readSlide(current, id)
-  const saved = addPartChecksums({ text: current, hidden: [] }).replace(
-    captions[2],
-    readSlide(released, id).captions[2],
-  )
+it.each([
+  ['control-plane', '[click] These decide', '[click] They decide'],
+  ['rolling-update', '[click] S is Ready', '[click] Look at S'],
+])('keeps an edited cue beside the new picture of %s, with a warning', (id, from, to) => {
+  const { text, warnings } = mergeDecks(lastReleased.replace(from, to), { text: current, hidden }, 'slides.md')
 
-  expect(mergeDecks(saved, { text: current, hidden: [] }, 'slides.md').warnings).toEqual([
-    expect.stringMatching(`^slides\\.md:\\d+: slide "${id}" has a new picture`),
-  ])
+  expect(warnings).toEqual([matchNewPicture(id)])
+  expect(readSlide(text, id).content).toBe(readSlide(current, id).content)
+  expect(readSlide(text, id).note).toContain(to)
 })

@@ -132,19 +132,19 @@ export function testPackageContents({ directory, runPodium }: Installation): voi
     expect(stderr).not.toContain('warning:')
   })
 
-  it("loads a user's deck.config.ts, and migrates its released scene inputs", async () => {
+  it("loads a user's deck.config.ts", async () => {
     const config = join(directory, 'deck.config.ts')
     onTestFinished(() => rm(config))
-    await cp(join(FIXTURES, 'fae557f.article.md'), join(directory, 'old.md'))
-    const slides = JSON.parse(readText(FIXTURES, 'fae557f.plan.json'))
-    const decks = [{ article: 'old.md', language: 'en', output: 'old.slides.md', slides }]
+    await writeFile(join(directory, 'raft.md'), '# Raft\n\n## Memory\n\netcd has three members.\n')
+    const decks = [
+      { article: 'raft.md', language: 'en', output: 'raft.slides.md', slides: { memory: { scene: 'etcd-raft' } } },
+    ]
     await writeFile(
       config,
       `import { defineDecks } from 'podium-slides'\nexport default defineDecks(${JSON.stringify({ decks })})`,
     )
-    const { stderr } = await runPodium('deck', '--output', 'decks')
-    expect(stderr).toContain('the scene etcd-raft no longer supports members in this form')
-    expect(readText(directory, 'decks/old.slides.md')).toContain('etcd-raft')
+    await runPodium('deck', '--output', 'decks', '--strict')
+    expect(readText(directory, 'decks/raft.slides.md')).toContain('<Scene name="etcd-raft"')
   })
 
   it('creates a project that contains the bundle and locks our versions', async () => {

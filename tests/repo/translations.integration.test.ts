@@ -10,12 +10,7 @@ import { parse } from 'yaml'
 import { resolveProjectPath } from '#base/paths'
 import { linkDependencies } from '../../packages/cli/test/link-dependencies.ts'
 import { resolveLanguage } from '../../packages/client/src/locales/messages.ts'
-import {
-  flattenMessages,
-  listCatalogFiles,
-  readNamespace,
-  readRetiredMessages,
-} from '../../packages/client/src/locales/read.ts'
+import { flattenMessages, listCatalogFiles, readNamespace } from '../../packages/client/src/locales/read.ts'
 
 const PACKAGES = ['cli', 'client', 'components', 'diagrams', 'editor', 'formats', 'kubernetes', 'live', 'scenes'].map(
   name => `packages/${name}/src`,
@@ -96,7 +91,6 @@ function readSignatures(file: string): Record<string, string[]> {
 
 it.each(listCatalogFiles().filter(file => basename(file) !== 'en.yaml'))('%s matches the English catalogue', file => {
   const [english, translated] = [readSignatures(join(dirname(file), 'en.yaml')), readSignatures(file)]
-  for (const key of readRetiredMessages().keys()) if (!(key in english)) delete translated[key]
 
   expect(english).toMatchObject(translated)
   // Other languages may be incomplete.

@@ -1,4 +1,4 @@
-import { execFileSync, spawnSync } from 'node:child_process'
+import { spawnSync } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
 import * as fs from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -10,27 +10,17 @@ import { linkDependencies } from '../../packages/cli/test/link-dependencies.ts'
 
 export const FIXTURES = resolveProjectPath('tests/fixtures/released')
 
-const RELEASES = ['8beba6ae', '9d3ebe8a', '0.8.0', '0.9.0', '0.10.0', '0.11.0', '0.12.0', '0.13.0']
+const RELEASES = ['8beba6ae', '9d3ebe8a', '0.8.0', '0.9.0', '0.10.0', '0.11.0', '0.12.0', '0.13.0', '0.14.0']
 
 export const listReleasesSince = (first: string) => RELEASES.slice(RELEASES.indexOf(first))
 
 export const readText = (...path: string[]) => fs.readFileSync(join(...path), 'utf8')
 
-const createTempPath = () => join(fs.realpathSync(tmpdir()), `upgraded-clone-${randomUUID().slice(0, 8)}`)
+const createTempPath = () => join(fs.realpathSync(tmpdir()), `podium-clone-${randomUUID().slice(0, 8)}`)
 
 function createTestFolder(folder: string): string {
   fs.mkdirSync(folder, { mode: 0o700 })
   onTestFinished(() => fs.rmSync(folder, { recursive: true, force: true }))
-  return folder
-}
-
-/** Returns a folder with a release's config, article, scenes and captions. 8beba6ae's are a patch on 79d6fb1c's. */
-export function getReleasedTalk(release: string): string {
-  if (release !== '8beba6ae') return join(FIXTURES, release)
-  const folder = createTestFolder(createTempPath())
-  fs.cpSync(join(FIXTURES, '79d6fb1c'), folder, { recursive: true })
-  const patch = join(FIXTURES, release, 'talk.patch')
-  execFileSync('git', ['-c', 'core.autocrlf=false', 'apply', '--unidiff-zero', patch], { cwd: folder })
   return folder
 }
 
@@ -46,12 +36,12 @@ function listPackageSources(): string[] {
     .filter(path => !path.endsWith('/test'))
 }
 
-/** Copies the current Podium and the scripts that inspect it to a folder, which is removed after the test. */
+/** Copies the current Podium to a folder, which is removed after the test. */
 export function createClone(): string {
   const clone = createTestFolder(CLONE_PATH)
   const { files } = JSON.parse(readText(resolveProjectPath('package.json'))) as { files: string[] }
   const sources = files.map(pattern => pattern.split('/')[0]!).filter(path => path !== 'dist' && path !== 'packages')
-  for (const path of new Set([...sources, ...listPackageSources(), 'package.json', 'scripts', 'tests/migrations']))
+  for (const path of new Set([...sources, ...listPackageSources(), 'package.json', 'scripts']))
     fs.cpSync(resolveProjectPath(path), join(clone, path), { recursive: true })
   linkDependencies(clone)
   return clone

@@ -1,7 +1,6 @@
 import type { Deck } from '#compiler'
 import type { DeckEntry } from '#compiler/config'
-import { readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { readFileSync } from 'node:fs'
 import { parseSync } from '@slidev/parser'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { projectRoot, resolveProjectPath } from '#base/paths'
@@ -9,7 +8,6 @@ import { getSlideMinutes } from '#compiler'
 import { PASSAGE_RULE, splitAtClicks } from '#compiler/notes'
 import talk from '../../deck.config.ts'
 import { compileSources } from '../../packages/cli/src/deck/compile-sources.ts'
-import { createClone, readText, runNode } from './create-clone.ts'
 
 const ENTRY = resolveProjectPath('unwritten.md')
 
@@ -74,22 +72,4 @@ describe.each(talk.decks)('the talk’s script ($language)', config => {
     expect(getSlideMinutes(extended.slides.find(({ id }) => id === 'mine')!)).toBe(1)
     expect(sumMinutes(extended)).toBe(sumMinutes(deck))
   })
-})
-
-it('keeps a cue that an instructor reworded, beside the script', { timeout: 600_000 }, () => {
-  const clone = createClone()
-  const cues = readText(clone, 'talk/locales/presenter.yaml')
-  writeFileSync(join(clone, 'talk/locales/presenter.yaml'), cues.replace('close your laptop', 'go for lunch'))
-
-  // The docs ask for this after other edits.
-  const locales = runNode(clone, 'scripts/copy-locales.ts')
-  expect(locales.status, locales.stderr).toBe(0)
-
-  const { status, stderr } = runNode(clone, 'packages/cli/src/podium.ts', 'deck', '--lang', 'en', '-o', 'out')
-  expect(status, stderr).toBe(0)
-
-  const [script] = readNote(readText(clone, 'out/slides.md'), 'deployment-life').split(PASSAGE_RULE)
-
-  expect(script).toContain('go for lunch')
-  expect(script).not.toContain('Binding just writes')
 })

@@ -45,9 +45,7 @@ export const COMMANDS: Readonly<Record<string, CommandEntry>> = {
   ...extension.commands,
 }
 
-export const COMMAND_ALIASES: ReadonlyMap<string, string> = new Map(
-  Object.entries({ dev: 'present', ...extension.commandAliases }),
-)
+export const COMMAND_ALIASES: ReadonlyMap<string, string> = new Map([['dev', 'present']])
 
 /** An unknown command may be a typo or an article's path. */
 function suggestCommand(name: string): string {

@@ -1,7 +1,7 @@
-import { existsSync, readdirSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { projectRoot } from '#base/paths'
-import { completeIllustration, findIllustrationFile } from './illustration-files.ts'
+import { findIllustrationFile } from './illustration-files.ts'
 
 const RE_STEP_CAPTIONS = /\b(?:defineIllustration|SteppedIllustration|DiagramTag|step-caption)\b/
 
@@ -16,5 +16,5 @@ export function findComponentFile(tag: string, root = projectRoot): string | und
 /** Whether a tag shows its captions in the two lines below its picture. A user's component may have more room. */
 export function showsStepCaptions(tag: string): boolean {
   const file = findComponentFile(tag)
-  return file !== undefined && RE_STEP_CAPTIONS.test(completeIllustration(file))
+  return file !== undefined && RE_STEP_CAPTIONS.test(readFileSync(file, 'utf8'))
 }

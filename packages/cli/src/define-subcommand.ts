@@ -15,13 +15,11 @@ interface ArgOptions {
 
 type CommandArgs = Record<string, ArgDef & ArgOptions>
 
-/** Option names from earlier releases, which still work. */
+/** Other names that people try, from Slidev, Vite and the like. */
 const OPTION_ALIASES = new Map([
-  ['--keep', '--record'],
   ['--language', '--lang'],
   ['--out', '--output'],
   ['--out-dir', '--output'],
-  ['--told-in', '--captions'],
 ])
 
 const RE_URL = /^[a-z][a-z\d+.-]+:\/\//i

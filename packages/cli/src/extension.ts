@@ -8,15 +8,7 @@ import type { Component } from 'vue'
 import type { ZodType } from 'zod'
 import type { StepPlayer, StepView } from '#client/pictures'
 import type { PrintDeck } from '#client/slidev'
-import type {
-  AssetRequests,
-  Illustration,
-  IllustrationRequest,
-  ReadingPassage,
-  ReadingView,
-  Slide,
-  TextLookup,
-} from '#compiler'
+import type { Illustration, IllustrationRequest, ReadingView, Slide, TextLookup } from '#compiler'
 import type { DeckEntry, SlideConfig } from '#compiler/config'
 import type { Exercise } from '#compiler/exercises'
 import type { CitedArticle } from '#compiler/outline'
@@ -31,7 +23,6 @@ import type { SlideScriptGenerator } from './slidev/slide-script-generator.ts'
 /** `#extension`, for Node. Its modules load on demand, because every command imports it. */
 export interface Extension {
   commands?: Record<string, CommandEntry>
-  commandAliases?: Record<string, string>
   /** Imports the config of the project in Podium's own folder, which commands use if they have no other. */
   importDefaultConfig?: () => Promise<unknown>
   loadIllustrations?: () => Promise<IllustrationHooks>
@@ -72,8 +63,6 @@ export interface ResolvedIllustrations {
   failures?: IllustrationFailure[]
   /** About illustrations that are shown. */
   warnings?: Problem[]
-  /** About files in the format of an earlier release. */
-  notices?: string[]
 }
 
 export interface IllustrationHooks {
@@ -200,8 +189,8 @@ export interface ExtensionContent {
   aliases?: Readonly<Record<string, string>>
   /** The folder of the default project's articles. */
   articles?: string
-  /** Folders of `NAME.LANGUAGE.mmd` files, whose SVGs are in `drawn/`. The first match wins. */
-  diagrams?: string[]
+  /** A folder of `NAME.LANGUAGE.mmd` files, whose SVGs are in `drawn/`. */
+  diagrams?: string
   /** A folder of scripts that call `defineIllustration`. Each is a tag, unless a component has its name. */
   illustrations?: string
   /** The default project's deck in a language. Other decks borrow its captions. */
@@ -212,8 +201,6 @@ export interface ExtensionContent {
   sceneInputs?: string[]
   /** A folder of message catalogues that override the toolkit's. */
   locales?: string
-  /** A generated copy of those catalogues, for the keys that a user's older version of them lacks. */
-  defaultLocales?: string
   /** A YAML file of definitions, by language and term. */
   glossary?: string
   /** YAML files that only pages read, so that compiling the default project doesn't find their mistakes. */
@@ -224,30 +211,10 @@ export interface ExtensionContent {
   sources?: string[]
 }
 
-/** What shows which picture a section's captions were written for. */
-export interface CaptionSources {
-  /** A function, because it may have to parse the article. */
-  listAssets: () => AssetRequests
-  /** The slides of a hand-edited deck, by route alias. */
-  editedSlides?: ReadonlyMap<string, { captionIds: string[] }>
-}
-
-/** `#extension/captions`, for Node: captions that users keep where earlier releases had them. */
-export interface CaptionExtension {
-  /** The illustrations that had captions, by the ID that `useCaptions` takes. */
-  ids?: string[]
-  /**
-   * Applies those captions to a slide's list, or supplies the list if there is none.
-   * `isUntranslated` says that the list is from a deck in another language.
-   */
-  upgradeCaptions?: (id: string, language: string, written?: string[], isUntranslated?: boolean) => string[] | undefined
-  upgradePassage?: (passage: ReadingPassage, language: string) => ReadingPassage
-  /** Returns the caption ID of a section's picture, if that has replaced one with other steps. */
-  getRedrawnId?: (sectionId: string) => string | undefined
-  /** Lists the default captions of the picture that one replaced, in all languages. */
-  listFormerCaptions?: (captionId: string) => string[]
-  /** Gives such a section its former picture, if the user's captions were written for that one. */
-  restoreFormerSlides?: (config: DeckEntry, sources: CaptionSources) => DeckEntry
+/** `#extension/migrations`, for Node: what has changed since users stored their edits of the default project's deck. */
+export interface MigrationExtension {
+  /** By the caption ID of a picture that was redrawn, the name and props of today's tag, or '' if there is none. */
+  redrawnPictures?: ReadonlyMap<string, string>
   /** Lists the checksums that a deck of 0.13.0 has for a moved section's paragraphs, if they were hidden. */
   listParagraphChecksums?: (sectionId: string) => string[]
   /** A slide that has taken over a part of another's text, and so is hidden with it. */

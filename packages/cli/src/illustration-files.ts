@@ -1,11 +1,10 @@
 /** Finds the files that define illustrations. It reads them as text, because importing them all takes a second. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { basename, dirname, join, relative } from 'node:path'
+import { basename, join, relative } from 'node:path'
 import { UserError } from '#base/errors'
 import { projectRoot } from '#base/paths'
 import content from '#extension/content'
 import { toPascalCase } from './slidev/read-component-tags.ts'
-import { addReleasedDefinition } from './upgrade/released-illustrations.ts'
 
 export const RE_DEFINITION = /^export default defineIllustration\(/m
 
@@ -26,14 +25,8 @@ function listScripts(root: string): string[] {
   return names.filter(name => name.endsWith('.ts') && !name.startsWith('.')).map(name => join(folder, name))
 }
 
-/** Returns a file's source, with a definition if it is the drawing of an earlier release. */
-export function completeIllustration(file: string, source = readFileSync(file, 'utf8')): string {
-  const isDrawing = content.illustrations && relative(join(projectRoot, content.illustrations), dirname(file)) === ''
-  return isDrawing ? addReleasedDefinition(source, basename(file)) : source
-}
-
 export function hasDefinition(file: string): boolean {
-  return RE_DEFINITION.test(completeIllustration(file))
+  return RE_DEFINITION.test(readFileSync(file, 'utf8'))
 }
 
 export function listIllustrationFiles(): string[] {
@@ -49,7 +42,7 @@ export function findIllustrationFile(name: string, root = projectRoot): string |
  * @throws UserError unless they are a literal
  */
 export function readViewClicks(file: string): Map<string, number> {
-  const [literal, count, views = ''] = RE_CLICKS.exec(completeIllustration(file)) ?? []
+  const [literal, count, views = ''] = RE_CLICKS.exec(readFileSync(file, 'utf8')) ?? []
   if (!literal) throw new UserError(`${relative('.', file)}: clicks must be a literal. Write, for example, clicks: 2`)
   if (count) return new Map([['default', Number(count)]])
 

@@ -14,8 +14,6 @@ const SOURCES = new Set([
   'packages',
   'public',
   'setup',
-  // Earlier releases told users to add their translations there.
-  'src',
   ...[...(content.texts ?? []), ...(content.sources ?? [])].map(path => path.replace(/\/.*/, '')),
 ])
 

@@ -3,14 +3,18 @@ import { basename, join } from 'node:path'
 import { resolveProjectPath } from '#base/paths'
 import content from '#extension/content'
 
-/** Folders of the diagrams that a deck config can name, relative to Podium's folder. */
-export const DIAGRAM_FOLDERS: readonly string[] = content.diagrams ?? []
+/** The folder of the diagrams that a deck config can name. */
+export const DIAGRAM_FOLDER: string = resolveProjectPath(content.diagrams ?? 'diagrams')
+
+/** Lists the names of the files in that folder, or in its subfolder `drawn`. */
+export function listDiagramFiles(subfolder = ''): string[] {
+  const folder = join(DIAGRAM_FOLDER, subfolder)
+  return existsSync(folder) ? readdirSync(folder).sort() : []
+}
 
 /** Finds the SVG of a named diagram in a language, or else in English. */
 export function findNamedDiagram(name: string, language: string): string | undefined {
-  return [language.slice(0, 2), 'en']
-    .flatMap(code => DIAGRAM_FOLDERS.map(folder => resolveProjectPath(`${folder}/drawn/${name}.${code}.svg`)))
-    .find(existsSync)
+  return [language.slice(0, 2), 'en'].map(code => join(DIAGRAM_FOLDER, `drawn/${name}.${code}.svg`)).find(existsSync)
 }
 
 export interface NamedSource {
@@ -23,12 +27,10 @@ export function readNamedSources(language: string): NamedSource[] {
   const sources = new Map<string, string>()
 
   for (const code of [language.slice(0, 2), 'en']) {
-    for (const folder of DIAGRAM_FOLDERS.map(resolveProjectPath).filter(existsSync)) {
-      for (const file of readdirSync(folder)) {
-        const name = basename(file, `.${code}.mmd`)
-        if (name !== file && !sources.has(name))
-          sources.set(name, readFileSync(join(folder, file), 'utf8').replaceAll('\r\n', '\n'))
-      }
+    for (const file of listDiagramFiles()) {
+      const name = basename(file, `.${code}.mmd`)
+      if (name !== file && !sources.has(name))
+        sources.set(name, readFileSync(join(DIAGRAM_FOLDER, file), 'utf8').replaceAll('\r\n', '\n'))
     }
   }
   return [...sources].map(([name, source]) => ({ name, source }))

@@ -23,7 +23,6 @@ const extension: Extension = {
       load: () => import('./commands/watch.ts'),
     },
   },
-  commandAliases: { story: 'recording', tasks: 'exercises' },
   importDefaultConfig: async () => (await import('./deck/import-talk-config.ts')).importTalkConfig(),
   loadIllustrations: () => import('./deck/illustration-hooks.ts'),
   loadOutline: () => import('./deck/outline-hooks.ts'),

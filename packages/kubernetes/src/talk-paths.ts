@@ -1,11 +1,10 @@
 /** Where the talk keeps its content, relative to Podium's folder. */
-export const TALK_FOLDER = 'talk'
 
 /** The folders of the two components. Only their scenes' scripts are directly in them. */
 const COMPONENT_SCENE_FOLDERS = ['packages/components/src/scheduler', 'packages/components/src/watch']
 
-/** The first match wins. Releases up to ce69fc2 told users to add their scenes to the top-level folder. */
-export const SCENE_FOLDERS = ['talk/scenes', ...COMPONENT_SCENE_FOLDERS, 'scenes'] as const
+/** The first match wins. */
+export const SCENE_FOLDERS = ['talk/scenes', ...COMPONENT_SCENE_FOLDERS] as const
 
 export const EXERCISES_FILE = 'talk/tasks.yaml'
 

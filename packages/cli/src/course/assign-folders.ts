@@ -23,7 +23,7 @@ export interface NamingContext {
 }
 
 const RESERVED_NAMES = [PLAYGROUND_FOLDER, EDITOR_FOLDER, 'read', 'assets']
-/** Hosts with clean URLs take these for index.html and 404.html. A file's name may be one, as in earlier releases. */
+/** Hosts with clean URLs take these for index.html and 404.html. A file's name may still be one. */
 const PAGE_NAMES = ['index', '404']
 
 /** `2-plants/01-soil/lab.md` can be `lab`, `soil`, `plants-soil`, `plants-soil-lab`, and then the same with numbers. */

@@ -142,7 +142,7 @@ export async function compileCourse(paths: readonly string[], options: ArticleOp
   }
   const [first = '.'] = paths
   const course = describeCourse(decks, indexes, resolve(isFolder(first) ? first : dirname(first)))
-  const includes = await files.reportIncludes(decks.flatMap(deck => [deck, deck.citedArticle ?? []].flat()))
+  const includes = await files.reportIncludes()
   const problems = [
     ...indexes.flatMap(index => index.problems),
     ...files.problems,

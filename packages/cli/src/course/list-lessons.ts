@@ -1,4 +1,3 @@
-import type { CompiledSource } from '../deck/types.ts'
 import type { Problem } from '../log/format-problems.ts'
 import type { Lesson } from './assign-folders.ts'
 import type { CourseFile } from './course-file.ts'
@@ -14,7 +13,6 @@ import { isFolder, resolveRealPath } from '../safe-write/real-path.ts'
 import { assignFolders } from './assign-folders.ts'
 import { createNotice, listWithArticle, readCourseFile, readText } from './course-file.ts'
 import { formatLessonList } from './format-lesson-list.ts'
-import { createIncludeReader } from './include-reader.ts'
 import { hasLessonName, isIndex, isReadme, parseLessonName } from './lesson-name.ts'
 import { listDocuments, listFolders, listNestedDocuments } from './list-documents.ts'
 import { findMainIndex, readLessonLists } from './read-lesson-lists.ts'
@@ -35,7 +33,7 @@ export interface CourseFiles {
   /** About what is published and what isn't. */
   problems: Problem[]
   /** Pass the compiled lessons and their cited articles: a hidden slide can have an include. */
-  reportIncludes: (compiled?: CompiledSource[]) => Promise<IncludeReport>
+  reportIncludes: () => Promise<IncludeReport>
   /** Real paths of the documents next to the lessons that aren't published. */
   heldBack: string[]
 }
@@ -103,7 +101,7 @@ const isInSubfolder = (path: string, lists: LessonList[]): boolean =>
   lists.some(({ index }) => isWithin(dirname(resolve(index)), dirname(dirname(resolve(path))))) &&
   lists.every(({ index }) => dirname(resolve(index)) !== dirname(resolve(path)))
 
-/** A single README among other lessons describes its folder. Earlier releases held it back, so it stays private. */
+/** A single README among other lessons describes its folder. It is no lesson, so it stays private. */
 function listReadmeFolders(listed: CourseFile[], lists: LessonList[]): Set<string> {
   const readmes = listed.filter(({ path }) => isReadme(path) && isInSubfolder(path, lists))
   const folders = new Set(readmes.map(({ path }) => dirname(path)))
@@ -207,11 +205,10 @@ export async function listLessons(paths: readonly string[]): Promise<CourseFiles
   ]
   const heldBack = listHeldBack(published, folder.documents)
 
-  async function reportIncludes(compiled: CompiledSource[] = []): Promise<IncludeReport> {
-    const readIncludes = createIncludeReader(compiled)
+  async function reportIncludes(): Promise<IncludeReport> {
     return {
-      problems: await selection.checkIncludes(readIncludes),
-      summary: await summarizeDocuments(published, documents, includes, readIncludes),
+      problems: await selection.checkIncludes(),
+      summary: await summarizeDocuments(published, documents, includes),
     }
   }
 

@@ -1,7 +1,6 @@
 /** Decides which of a course's candidates are published. In doubt, a file is held back. See docs/reference/course-files.md. */
 import type { Problem } from '../log/format-problems.ts'
 import type { CourseFile } from './course-file.ts'
-import type { IncludeReader } from './include-reader.ts'
 import type { TracedInclude } from './trace-includes.ts'
 import { basename, dirname, extname } from 'node:path'
 import { isWithin } from '#base/paths'
@@ -12,6 +11,7 @@ import { findNameMatches } from './find-name-matches.ts'
 import { hasLessonName, hasSameName, isIndex, isWithdrawn, listCopiedNames } from './lesson-name.ts'
 import { hasDocumentExtension } from './list-documents.ts'
 import { toFileKey, traceIncludes } from './trace-includes.ts'
+import { readIncludes } from './read-includes.ts'
 
 export interface Selection {
   published: CourseFile[]
@@ -23,7 +23,7 @@ export interface Selection {
   doubtful: CourseFile[]
   includes: TracedInclude[]
   /** Returns the warnings about private text that an include publishes. */
-  checkIncludes: (readIncludes: IncludeReader) => Promise<Problem[]>
+  checkIncludes: () => Promise<Problem[]>
 }
 
 export interface CourseFolder {
@@ -133,7 +133,6 @@ async function checkIncludes(
   includes: TracedInclude[],
   isPublic: (file: CourseFile) => boolean,
   isDraft: (file: CourseFile) => boolean,
-  readIncludes: IncludeReader,
 ): Promise<Problem[]> {
   const doubtful = includes.filter(one => one.owner === owner && (isPublic(one.file) || isDraft(one.file)))
   if (doubtful.length === 0) return []
@@ -215,8 +214,8 @@ export async function selectPublished(candidates: CourseFile[], course: CourseFo
   const owners = documents.filter(
     file => isPublic(file) || (heldBack.includes(file) && (file.isNumbered || canBeLesson(file))),
   )
-  async function checkAllIncludes(readIncludes: IncludeReader): Promise<Problem[]> {
-    const found = owners.map(owner => checkIncludes(owner, folder.includes, isPublic, isDraft, readIncludes))
+  async function checkAllIncludes(): Promise<Problem[]> {
+    const found = owners.map(owner => checkIncludes(owner, folder.includes, isPublic, isDraft))
     return (await Promise.all(found)).flat()
   }
 

@@ -1,6 +1,5 @@
 import type { CompiledDeck } from '../deck/types.ts'
 import type { CourseFile } from './course-file.ts'
-import type { IncludeReader } from './include-reader.ts'
 import type { TracedInclude } from './trace-includes.ts'
 import { basename } from 'node:path'
 import { findIncludedFile } from '../deck/include-lookup.ts'
@@ -8,6 +7,7 @@ import { summarizeDownloads } from '../deck/summarize-downloads.ts'
 import { resolveRealPath } from '../safe-write/real-path.ts'
 import { listWithArticle } from './course-file.ts'
 import { hasDocumentExtension } from './list-documents.ts'
+import { readIncludes } from './read-includes.ts'
 
 /** Lock files, and what a lesson can use without an include: custom slides and plain text. */
 const RE_NOT_A_DOCUMENT = /^(?:~\$|\.[~#_])|\.(?:slide\.md|txt)$/i
@@ -19,11 +19,7 @@ interface IncludedDocuments {
   inNotes: CourseFile[]
 }
 
-async function listIncludedDocuments(
-  owner: CourseFile,
-  includes: TracedInclude[],
-  readIncludes: IncludeReader,
-): Promise<IncludedDocuments> {
+async function listIncludedDocuments(owner: CourseFile, includes: TracedInclude[]): Promise<IncludedDocuments> {
   const named = includes.filter(include => include.owner === owner && hasDocumentExtension(include.file.path))
   if (named.length === 0) return { inText: [], inNotes: [] }
 
@@ -40,20 +36,16 @@ async function listIncludedDocuments(
  * @param lessons those that are published
  * @param documents all of the course's, except its indexes
  * @param includes what they include
- * @param readIncludes tells which of those are public
  */
 export async function summarizeDocuments(
   lessons: CourseFile[],
   documents: CourseFile[],
   includes: TracedInclude[],
-  readIncludes: IncludeReader,
 ): Promise<string[]> {
   const lines: string[] = []
   const publicPaths = new Set(lessons.map(({ path }) => resolveRealPath(path)))
   for (const lesson of lessons) {
-    const found = await Promise.all(
-      listWithArticle(lesson).map(file => listIncludedDocuments(file, includes, readIncludes)),
-    )
+    const found = await Promise.all(listWithArticle(lesson).map(file => listIncludedDocuments(file, includes)))
     const parts = [lesson.cited ?? [], ...found.map(({ inText }) => inText)].flat()
     for (const file of new Set([...parts, ...found.flatMap(({ inNotes }) => inNotes)])) {
       const label = parts.includes(file) ? 'Included' : 'Included only with --notes'

@@ -2,11 +2,9 @@ import type { AssetRequests, BaseArticle, IllustrationRequest, TextLookup } from
 import type { DeckEntry } from '#compiler/config'
 import type { ArticleSource } from './project-config.ts'
 import { basename, relative } from 'node:path'
-import { parse } from 'yaml'
 import { resolveProjectPath } from '#base/paths'
 import { ArticleError, collectAssetRequests, readArticleMeta } from '#compiler'
 import { createTextLookup } from './include-lookup.ts'
-import { matchPictures } from './match-pictures.ts'
 import { loadBuiltInProject, selectDecks } from './project-config.ts'
 import { readSource } from './read-source.ts'
 import { createSiteResolver } from './resolve-site-generator-paths.ts'
@@ -39,19 +37,13 @@ const BASE_PREFIX = 'podium:'
 /** By path. The talk is parsed once, however often the article that extends it is saved. */
 const parsedBases = new Map<string, ParsedBase>()
 
-/** Beside the talk's article. */
-const FORMER_SECTIONS_FILE = 'former-sections.yaml'
-const FORMER_PLACES_FILE = 'former-places.yaml'
-
 async function readBase(path: string, file: string): Promise<ParsedBase> {
   const source = (await readSource(path, file)).source.replaceAll(/<!--\s*slide: recording /g, `$&${BASE_PREFIX}`)
   let parsed = parsedBases.get(path)
   if (parsed?.base.source !== source) {
     const findText = createTextLookup(path)
-    const formerSections = parse(findText(FORMER_SECTIONS_FILE) ?? '{}') as BaseArticle['formerSections']
-    const formerPlaces = parse(findText(FORMER_PLACES_FILE) ?? '{}') as BaseArticle['formerPlaces']
     const assets = collectAssetRequests(source, file, findText)
-    parsed = { base: { source, file, findText, formerSections, formerPlaces }, assets }
+    parsed = { base: { source, file, findText }, assets }
     parsedBases.set(path, parsed)
   }
   return parsed
@@ -74,9 +66,8 @@ export async function loadBaseArticle(
   const decks = selectDecks(project)
   const findDeck = (code?: string) => decks.find(({ config }) => config.language === code?.split('-')[0])
   const requested = own?.language ?? meta.language ?? language
-  const { path, config: written } = findDeck(requested ?? basename(article).split('.').at(-2)) ?? decks[0]!
-  const { base, assets } = await readBase(path, written.article)
-  const config = matchPictures(written, { listAssets: () => assets })
+  const { path, config } = findDeck(requested ?? basename(article).split('.').at(-2)) ?? decks[0]!
+  const { base, assets } = await readBase(path, config.article)
 
   const site = createSiteResolver(path)
   const findBaseText = createTextLookup(path, site)

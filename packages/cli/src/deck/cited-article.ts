@@ -3,7 +3,6 @@ import type { ArticleSource } from './project-config.ts'
 import { dirname, isAbsolute, join, relative } from 'node:path'
 import { ArticleError, collectAssetRequests } from '#compiler'
 import { readCitedArticle, readOutline } from '#compiler/outline'
-import { splitDiagramContext } from '#compiler/utils'
 import { isArticle, isImported } from '#formats/files'
 import { loadBaseArticle } from './base-article.ts'
 import { createFontLookup } from './font-lookup.ts'
@@ -57,7 +56,7 @@ export async function resolveCitedArticle(
  * @param source the article
  * @param options how to read it
  * @param options.language its language, if it declares none
- * @param options.withDiagrams whether to render its diagrams in any case
+ * @param options.withDiagrams whether to render its diagrams
  * @throws {ArticleError} if it is invalid, or an outline itself
  */
 export async function loadCitedArticle(
@@ -78,10 +77,8 @@ export async function loadCitedArticle(
   const unwritten = join(dirname(path), 'slides.md')
   const textFiles = createSiteResolver(path)
   const findText = createTextLookup(path, textFiles)
-  // The size of a diagram can change what `slide: this, hide` hides.
   const { diagrams: requests, requests: scenes } = collectAssetRequests(text, file, findText)
-  const needsSizes = requests.some(({ source }) => splitDiagramContext(source).keepsReleasedRenderer)
-  const { diagrams } = await renderArticleDiagrams(withDiagrams || needsSizes ? requests : [], file, unwritten, path)
+  const { diagrams } = await renderArticleDiagrams(withDiagrams ? requests : [], file, unwritten, path)
   const { find: findImage, requestedPaths } = createImageLookup(path, unwritten, embedded)
   const { find: findFont } = createFontLookup(path, unwritten)
   const options = { file, deckConfig, language, findImage, findFont, findText, diagrams, isImported: isImported(file) }

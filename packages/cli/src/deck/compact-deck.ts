@@ -1,22 +1,16 @@
 import type { Deck } from '#compiler'
 import type { DeckEntry } from '#compiler/config'
-import type { HiddenText } from './merge/hidden-text.ts'
-import { existsSync, readFileSync } from 'node:fs'
 import { isDeepStrictEqual } from 'node:util'
 import { parseSync } from '@slidev/parser'
-import { resolveProjectPath } from '#base/paths'
 import { getSlideMinutes, serializeDeck } from '#compiler'
 import { readNamedSources } from '../named-diagrams.ts'
-import { findCaptionsOfTag } from '../slidev/borrow-captions.ts'
 import { NEEDS_CHECKSUMS } from '../slidev/checksum-block.ts'
 import { convertTagsToFences } from '../slidev/fences/named-fences.ts'
 import { DRAWS_FENCES } from '../slidev/fences/restore-fences.ts'
 import { ARTICLE_END, ARTICLE_START, CONFIG_REFERENCE, listRunningTimes } from '../slidev/restore-deck.ts'
-import { getSlideId, hashName, readMergeBase } from './merge/merge-base.ts'
 
 /** In a note's `<pre>`, these are safe as they are. Two dashes could end the note. */
 const RE_HARMLESS_ENTITY = /&#(?:34|39|43|46|58|61|95|123|125);|(?<!&#45;)&#45;(?!&#45;)/g
-const RE_LIST_ITEM = /^(?:\d+[.)]|[-*+])\s/
 
 function compactNote(note: string, articleRanges: [number, number][], time: string): string {
   const lines = note.split('\n')
@@ -50,35 +44,15 @@ function compactHeadmatter(
 }
 
 /**
- * An article from an earlier release has no captions, so its slides keep those of the previous deck. That excludes
- * captions that the article hides, and those that were added by hand, which the merge keeps.
- */
-function createCaptionFinder(
-  { output, language }: DeckEntry,
-  hidden: HiddenText[],
-): (content: string, alias: string) => string[] | undefined {
-  const path = resolveProjectPath(output)
-  const base = existsSync(path) ? readMergeBase(readFileSync(path, 'utf8')) : undefined
-
-  return (content, alias) => {
-    const hasHiddenList = hidden.some(({ text, aliases }) => aliases.includes(alias) && RE_LIST_ITEM.test(text))
-    const hadNone = base?.slides.get(getSlideId({ alias }))?.has(hashName('captions')) === false
-    return hasHiddenList || hadNone ? undefined : findCaptionsOfTag(content.split('\n').at(-1)!, language)
-  }
-}
-
-/**
  * Returns a deck as it is committed: with Mermaid fences, without line numbers, and without what `restoreDeck` can derive.
  * @param deck the compiled deck
  * @param config its entry in the built-in config
  * @param comments lines of a comment for a slide's front matter, by slide key
- * @param hidden the article's hidden text
  */
 export async function compactDeck(
   deck: Deck,
   config: DeckEntry,
   comments: ReadonlyMap<string, string[]> = new Map(),
-  hidden: HiddenText[] = [],
 ): Promise<string> {
   const { slides } = parseSync(deck.text, config.output)
   deck.slides.forEach((slide, at) => {
@@ -86,7 +60,6 @@ export async function compactDeck(
   })
   const times = await listRunningTimes(slides.map(({ frontmatter }) => frontmatter))
   const diagrams = readNamedSources(config.language)
-  const findPreviousCaptions = createCaptionFinder(config, hidden)
   const header = [
     `Edit this file or ${config.article}. Podium merges the two.`,
     '"npm run deck" regenerates this file, and keeps a backup of your edits.',
@@ -94,13 +67,8 @@ export async function compactDeck(
   return serializeDeck(
     slides.map(({ frontmatter: { source, articleNotes = [], ...frontmatter }, content, note = '' }, at) => {
       const isTitleRepeated = content.split('\n', 1)[0] === `# ${frontmatter.title}`
-      const kept = frontmatter.captions ? undefined : findPreviousCaptions(content, frontmatter.routeAlias)
-      frontmatter.captions ??= kept
-      const comment = kept
-        ? ['These captions are from the previous deck, because the article has none.']
-        : comments.get(deck.slides[at]!.id)
       return {
-        comment: at === 0 ? header : comment,
+        comment: at === 0 ? header : comments.get(deck.slides[at]!.id),
         frontmatter:
           at === 0
             ? compactHeadmatter(frontmatter, config)

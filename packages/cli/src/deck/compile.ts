@@ -23,7 +23,6 @@ import { loadDeckSources } from './load-deck-sources.ts'
 import { parseLanguage } from './parse-options.ts'
 import { getDeckOutputPath, loadBuiltInProject, resolveArticle, selectDecks } from './project-config.ts'
 import { redrawChangedDiagrams } from './redraw-diagrams.ts'
-import { reportRetiredMessages } from './report-retired-messages.ts'
 import { getDeckName, toSafeFileName } from './safe-file-name.ts'
 import { draftDeck } from './save-deck.ts'
 import { summarizeCodeFiles } from './summarize-code-files.ts'
@@ -87,7 +86,6 @@ export async function compileArticle(input: string | ArticleSource, options: Art
     ...parseProblems('warning', 'diagram', [...redrawn.problems, ...fences.problems]),
     ...parseProblems('notice', 'diagram', [...redrawn.notices, ...fences.notices]),
     ...parseProblems('warning', 'custom-slide', stubWarnings),
-    ...reportRetiredMessages(deck.language),
   ]
   const sourceProblems = collectProblems(sources, deck, assetWarnings, options)
 
@@ -101,7 +99,6 @@ export async function compileArticle(input: string | ArticleSource, options: Art
     article,
     path,
     config: sources.config,
-    hiddenParts: deck.hiddenParts,
     entry: fallback ?? output,
     name: name ?? getDeckName(article),
     language: deck.language,

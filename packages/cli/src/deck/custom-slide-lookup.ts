@@ -10,7 +10,6 @@ import { hashContent } from '#base/cache'
 import { ArticleError, decodeArticle } from '#compiler'
 import { decodeIncludedText, decodeUrl } from '#compiler/utils'
 import { readLatin1, stripDataUrl, stripMediaMetadata } from '#formats/images'
-import { resolveReleasedImport } from '../upgrade/resolve-released-import.ts'
 import { createImportStub } from './create-stubs.ts'
 import { createTextLookup } from './include-lookup.ts'
 import { createSiteResolver } from './resolve-site-generator-paths.ts'
@@ -107,10 +106,6 @@ export function createSlideLookup(article: string, deck: string): CustomSlides {
     const segments = folder === '' ? ['own'] : ['own', hashContent(folder.normalize()).slice(0, 8)]
     const ownPrefix = segments.length > 1 ? '../' : './'
     const slideFiles = createSiteResolver(path)
-    const findMovedModule = (specifier: string) => {
-      const file = resolveReleasedImport(specifier, path)
-      return file && slideFiles.findInProject(relative(dirname(path), file).replaceAll(sep, '/'))
-    }
 
     const copy = removePrivateContent(text, slides, keepsFrontmatter).replace(
       RE_FILE_REFERENCE,
@@ -126,8 +121,7 @@ export function createSlideLookup(article: string, deck: string): CustomSlides {
       ) => {
         if (media?.startsWith('data:')) return `${before}${stripDataUrl(media)}`
         if (media && !RE_MEDIA.test(media)) return all
-        const found =
-          slideFiles.findInProject(decodeUrl(snippet ?? module ?? media ?? '')) ?? (module && findMovedModule(module))
+        const found = slideFiles.findInProject(decodeUrl(snippet ?? module ?? media ?? ''))
         if (!found) return all
         if (module && RE_IMAGE.test(module)) return `${script}${ownPrefix}${addFile(found)}`
         if (module && RE_MODULE.test(module)) return `${script}${ownPrefix}${addImportStub(found)}`

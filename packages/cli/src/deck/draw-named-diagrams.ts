@@ -62,7 +62,7 @@ async function renderSource(page: Page, source: DiagramSource): Promise<Rendered
     throw new UserError(`accTitle or accDescr is missing. Screen readers need both`)
 
   const ignored = await findIgnoredDirection(page, text, drawing)
-  const cause = parseRows(text).length > 0 ? 'comments' : 'mermaid'
+  const cause = parseRows(text).length > 0 ? 'rows' : 'mermaid'
   const styled = await applyStyles(page, text, {
     ...drawing,
     notice: drawing.notice ?? (ignored && explainIgnoredDirection(ignored, cause)),

@@ -1,10 +1,7 @@
 import { createHash } from 'node:crypto'
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { sep } from 'node:path'
-import { resolveProjectPath } from '#base/paths'
-import { DIAGRAM_FOLDERS } from '../named-diagrams.ts'
-
-const folders = DIAGRAM_FOLDERS.map(name => resolveProjectPath(name) + sep)
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { DIAGRAM_FOLDER, listDiagramFiles } from '../named-diagrams.ts'
 
 /** A diagram's source in one language. */
 export interface DiagramSource {
@@ -25,37 +22,23 @@ function readText(path: string): string {
   return readFileSync(path, 'utf8').replaceAll('\r\n', '\n')
 }
 
+function createSource(name: string, text: string): DiagramSource {
+  return { name, text, drawing: join(DIAGRAM_FOLDER, 'drawn', `${name}.svg`) }
+}
+
 /** Lists the talk's diagrams by name, each in a slide and a portrait variant. */
 export function listDiagramSources(): DiagramSource[] {
-  const createSource = (folder: string, name: string, text: string): DiagramSource => ({
-    name,
-    text,
-    drawing: `${folder}drawn/${name}.svg`,
+  const files = listDiagramFiles().filter(file => file.endsWith('.mmd'))
+
+  return files.flatMap(file => {
+    const text = readText(join(DIAGRAM_FOLDER, file))
+    const name = file.replace(/\.mmd$/, '')
+    const portrait = createSource(name.replace(/(?=\.\w+$)/, '.upright'), text.replace(RE_SLIDE_DIRECTIVES, ''))
+    return [createSource(name, text), { ...portrait, isPortrait: true }]
   })
-  return folders.flatMap(folder =>
-    listFiles(folder, '.mmd').flatMap(file => {
-      const text = readText(`${folder}${file}`)
-      const name = file.replace(/\.mmd$/, '')
-      return [
-        createSource(folder, name, text),
-        {
-          ...createSource(folder, name.replace(/(?=\.\w+$)/, '.upright'), text.replace(RE_SLIDE_DIRECTIVES, '')),
-          isPortrait: true,
-        },
-      ]
-    }),
-  )
 }
 
-function listFiles(folder: string, extension: string): string[] {
-  return existsSync(folder)
-    ? readdirSync(folder)
-        .filter(file => file.endsWith(extension))
-        .sort()
-    : []
-}
-
-/** The `data-source` of an SVG. Releases up to 0.8.0 appended a hash of the renderer. */
+/** The `data-source` of an SVG. */
 export function hashDiagramSource({ text }: DiagramSource): string {
   return createHash('sha256').update(text).digest('hex').slice(0, 8)
 }
@@ -77,7 +60,8 @@ export function isStale(source: DiagramSource): boolean {
 /** Lists generated SVGs whose source is gone. Never lists a file that Podium didn't generate. */
 export function listOrphanedDrawings(): string[] {
   const drawings = new Set(listDiagramSources().map(({ drawing }) => drawing))
-  return folders
-    .flatMap(folder => listFiles(`${folder}drawn`, '.svg').map(file => `${folder}drawn/${file}`))
-    .filter(file => !drawings.has(file) && /^<svg [^>]*data-source="(?:[\da-f]{8}){1,2}"/.test(readText(file)))
+  return listDiagramFiles('drawn')
+    .filter(file => file.endsWith('.svg'))
+    .map(file => join(DIAGRAM_FOLDER, 'drawn', file))
+    .filter(file => !drawings.has(file) && /^<svg [^>]*data-source="[\da-f]{8}"/.test(readText(file)))
 }

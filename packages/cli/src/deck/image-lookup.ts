@@ -113,7 +113,7 @@ export function createImageLookup(
   }
   const addPdfFigure = (pdf: Uint8Array, name: string): ReturnType<ImageLookup> => {
     const page = renderPdfFigure(pdf)
-    return 'problem' in page ? page : { ...addFile(page.png, name, '.png'), isNewlyRead: true }
+    return 'problem' in page ? page : { ...addFile(page.png, name, '.png'), isIndirect: true }
   }
   const readImage = (path: string, requestedPath = path): ReturnType<ImageLookup> => {
     const extension = extname(requestedPath).toLowerCase()
@@ -184,7 +184,7 @@ export function createImageLookup(
     let failure: { problem: string } | undefined
     for (const path of paths.filter(candidate => site.find(candidate))) {
       const found = lookupFile(path, url)
-      if ('url' in found) return { ...found, isNewlyRead: true }
+      if ('url' in found) return { ...found, isIndirect: true }
       failure ??= found
     }
     return (
@@ -209,14 +209,13 @@ export function createImageLookup(
     const crop = cropImage(url, files.get(join(dirname(output), whole.url))!, whole)
     if (!crop) return whole
     const detail = addFile(Buffer.from(crop.svg), 'detail', '.svg')
-    const { hasLightInk, isDownloaded, isNewlyRead, relativePath } = whole
+    const { hasLightInk, isDownloaded, isIndirect, relativePath } = whole
     return {
       ...detail,
       hasLightInk,
       isDownloaded,
-      isNewlyRead,
+      isIndirect,
       relativePath,
-      storedSize: crop.storedSize,
       wholeUrl: whole.url,
     }
   }

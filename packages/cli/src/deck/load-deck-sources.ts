@@ -2,7 +2,6 @@ import type { Outline } from '#compiler/outline'
 import type { LoadedBase } from './base-article.ts'
 import type { LoadedArticle } from './cited-article.ts'
 import type { ArticleSource } from './project-config.ts'
-import type { CompiledSource } from './types.ts'
 import { readOutline } from '#compiler/outline'
 import { loadBaseArticle } from './base-article.ts'
 import { loadCitedArticle, resolveCitedArticle } from './cited-article.ts'
@@ -18,7 +17,7 @@ export interface DeckSources extends ArticleSource {
   embedded?: Map<string, Uint8Array>
   outline?: Outline
   extended?: LoadedBase
-  citedArticle?: CompiledSource
+  citedArticle?: ArticleSource
   /** The content of `citedArticle`. */
   cited?: LoadedArticle
 }
@@ -42,7 +41,7 @@ export async function loadDeckSources(
     embedded,
     outline,
     extended,
-    citedArticle: citedArticle && { ...citedArticle, hiddenParts: cited?.cited.hiddenParts },
+    citedArticle,
     cited,
   }
 }

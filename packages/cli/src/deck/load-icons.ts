@@ -47,10 +47,10 @@ export function listIconManifests(source: string, articlePath: string): string[]
 
 /** Reads a diagram's icons from the installed packs. `text` is its source, with the compiler's context. */
 export function loadIcons(text: string, articlePath: string): DiagramIcons {
-  const { source, keepsReleasedRenderer } = splitDiagramContext(text)
+  const { source } = splitDiagramContext(text)
   const loaded: DiagramIcons = { versions: {}, icons: {} }
   // Only Mermaid draws icons, and it would ignore Podium's comments.
-  if (keepsReleasedRenderer || (getDiagramType(source) !== 'architecture' && hasDirectives(source))) return loaded
+  if (getDiagramType(source) !== 'architecture' && hasDirectives(source)) return loaded
 
   for (const { name } of listPackIcons(source)) {
     const manifest = findManifest(name, articlePath)

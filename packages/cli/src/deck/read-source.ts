@@ -2,7 +2,7 @@ import type { Diagnostic } from '#compiler'
 import { readFile } from 'node:fs/promises'
 import { decodeArticle } from '#compiler/inputs'
 import { ArticleError } from '#compiler/utils'
-import legacy from '#extension/captions'
+import migrations from '#extension/migrations'
 import { isImported } from '#formats/files'
 
 export interface ArticleSource {
@@ -46,10 +46,10 @@ export async function readSource(path: string, file: string): Promise<ArticleSou
 
   const sourceWarnings: string[] = []
   const source = decodeArticle(bytes, file, warning => sourceWarnings.push(warning))
-  if (!source.includes(`{#${legacy.splitSlide?.id}}`)) return { source, sourceWarnings }
+  if (!source.includes(`{#${migrations.splitSlide?.id}}`)) return { source, sourceWarnings }
 
   // Imported on demand, because it loads the Markdown parser.
-  const { hideSplitSection } = await import('./merge/hide-split-slide.ts')
+  const { hideSplitSection } = await import('../migrations/hide-split-slide.ts')
   return { source: hideSplitSection(source, path, file), sourceWarnings }
 }
 

@@ -7,7 +7,7 @@ import { Buffer } from 'node:buffer'
 import { dirname, join } from 'node:path'
 import { hashContent } from '#base/cache'
 import { getSvgSize } from '#compiler/utils'
-import { checkReleasedStates, chooseRenderer } from '#diagrams/inspect'
+import { chooseRenderer } from '#diagrams/inspect'
 import { getDiagramName } from '#diagrams/source'
 import { parseSizeError } from '#unfold'
 import { renderWithCache } from './diagram-cache.ts'
@@ -66,7 +66,7 @@ export async function renderArticleDiagrams(
       drawn.problems.push(`${article}:${line + offset}: ${problem}. The diagram is ${fallback}`)
       continue
     }
-    for (const warning of [...chooseRenderer(source, icons.get(source)).warnings, ...checkReleasedStates(source)])
+    for (const warning of chooseRenderer(source, icons.get(source)).warnings)
       drawn.problems.push(`${article}:${line + warning.line}: ${warning.message}`)
     if (result[0]?.warning) drawn.problems.push(`${article}:${line}: ${result[0].warning}`)
     const notice = result[0]?.notice

@@ -20,7 +20,7 @@ import { compactDeck } from './compact-deck.ts'
 import { addDeckChecksum } from './deck-checksum.ts'
 import { parseProblems } from './deck-problems.ts'
 import { findLostIllustration } from './find-lost-illustration.ts'
-import { assertStillHidden } from './merge/assert-still-hidden.ts'
+import { assertStillHidden } from '../migrations/assert-still-hidden.ts'
 import { compareReadingView } from './merge/compare-reading-view.ts'
 import { hashSections } from './merge/hash-sections.ts'
 import { listHiddenText } from './merge/hidden-text.ts'
@@ -76,7 +76,7 @@ function readHiddenText({ sources, deck, lookups }: CompiledSources): HiddenText
 async function generateCommittedDeck(compiled: CompiledSources): Promise<GeneratedDeck> {
   const { sources, deck, resolved } = compiled
   const hidden = readHiddenText(compiled)
-  const text = await compactDeck(deck, sources.config!, resolved.comments, hidden)
+  const text = await compactDeck(deck, sources.config!, resolved.comments)
   return { text, hidden, sections: hashSections(readFileSync(sources.path, 'utf8')) }
 }
 

@@ -5,7 +5,7 @@ import { isImported } from '#formats/files'
 import { quoteArgument } from '../format-shell-command.ts'
 import { formatCount } from '../log/log.ts'
 
-type DeckText = Pick<Deck, 'omitted' | 'density' | 'hiddenParts'>
+type DeckText = Pick<Deck, 'omitted' | 'density'>
 
 const SETTING = '"density: reading"'
 const KEY_TIP = 'To show a sentence, mark it with "slide: key"'
@@ -31,7 +31,7 @@ export function summarizeText(
 }
 
 /** Says how many passages are left out, and how to list and show them. */
-function summarizeOmitted({ omitted, density, hiddenParts }: DeckText, args: string, canSetDensity: boolean): string[] {
+function summarizeOmitted({ omitted, density }: DeckText, args: string, canSetDensity: boolean): string[] {
   if (omitted.length === 0) return density ? ['All of the text is on slides'] : []
 
   const count = `${formatCount(omitted.length, 'passage')} ${omitted.length === 1 ? 'is' : 'are'} left out or shortened`
@@ -39,10 +39,5 @@ function summarizeOmitted({ omitted, density, hiddenParts }: DeckText, args: str
   if (density) return [summary]
   if (!canSetDensity) return [summary, KEY_TIP]
 
-  // The setting moves slide breaks, and so changes what these directives hide.
-  const fix = hiddenParts
-    ? `first replace each "slide: this, hide" with "slide: hide start" and "slide: hide end", or hidden text can ` +
-      `become public. Then add ${SETTING} to the front matter`
-    : `add ${SETTING} to the front matter`
-  return [summary, `${KEY_TIP}. To show all text, ${fix}`]
+  return [summary, `${KEY_TIP}. To show all text, add ${SETTING} to the front matter`]
 }

@@ -1,4 +1,4 @@
-import type { CompileOptions, Deck, DownloadLink, HiddenParts, OutlinePassage } from '#compiler'
+import type { CompileOptions, Deck, DownloadLink, OutlinePassage } from '#compiler'
 import type { Json } from '#compiler/config'
 import type { SlideSummary } from '#compiler/outline'
 import type { Problem } from '../log/format-problems.ts'
@@ -20,12 +20,7 @@ export interface OutlineContent {
   articleLanguage?: string
 }
 
-export interface CompiledSource extends ArticleSource {
-  /** What its `slide: this, hide` hides, in every output. */
-  hiddenParts?: HiddenParts
-}
-
-export interface CompiledDeck extends CompiledSource, Pick<Deck, 'links' | 'linkTargets'> {
+export interface CompiledDeck extends ArticleSource, Pick<Deck, 'links' | 'linkTargets'> {
   /** Absolute path of the deck. */
   entry: string
   /** The file name that exports are named after. Unlike that of `entry`, it can contain any character. */
@@ -53,7 +48,7 @@ export interface CompiledDeck extends CompiledSource, Pick<Deck, 'links' | 'link
   /** The text of a committed deck that was edited by hand. */
   editedText?: string
   /** The article that an outline cites. */
-  citedArticle?: CompiledSource
+  citedArticle?: ArticleSource
   outline?: OutlineContent
   /** Files it uses besides the article: images (even missing ones), custom slides, and the files those refer to. */
   dependencies: string[]

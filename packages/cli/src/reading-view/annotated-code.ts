@@ -7,8 +7,6 @@ const RE_CAPTION_LIST = /<([ou]l) class="captions".*?<\/\1>/s
 interface LineAnnotation {
   line: string
   label?: Record<string, string>
-  /** The released name of `label`. */
-  says?: Record<string, string>
 }
 
 /** A drawn file has default labels. */
@@ -36,7 +34,7 @@ export function extractAnnotatedCode(
   const annotated = code.replace(/<span class="line"[^>]*>(.*)/g, (_, content: string) => {
     const [, indent = '', text = ''] = /^([ -]*)(.*)/.exec(content.replace(/<[^>]+>/g, '')) ?? []
     const annotation = annotations.find(({ line }) => text.startsWith(line))
-    const label = annotation?.label ?? annotation?.says
+    const label = annotation?.label
     const attribute = label ? ` data-label="${escapeHtml(label[language] ?? label.en ?? '')}"` : ''
     return `<span class="line" style="--indent:${indent.length + 2}ch"${attribute}>${content}`
   })

@@ -8,10 +8,8 @@ import { join } from 'node:path'
 import { readMessages } from '#client/catalogs'
 import { resolveLanguage } from '#client/messages'
 import { createTranslator } from '#client/translate'
-import { buildReadingView, collectAssetRequests, listCodeLanguages } from '#compiler'
+import { buildReadingView, listCodeLanguages } from '#compiler'
 import extension from '#extension'
-import legacy from '#extension/captions'
-import { matchPictures } from '../deck/match-pictures.ts'
 import { projectRoot } from '../log/run-command.ts'
 import { createPictureLookup, renderFigures } from './article-pictures.ts'
 import { buildGlossary } from './build-glossary.ts'
@@ -77,16 +75,13 @@ export async function prepareReading({
   findOutlineText,
   ...options
 }: ReadingViewOptions): Promise<PreparedReading> {
-  const { deckConfig: written, base, file, findText } = options
-  const listAssets = () => collectAssetRequests(source, file, findText)
-  const config = written && !base ? matchPictures(written, { listAssets, editedSlides: deckFigures?.slides }) : written
+  const { deckConfig: config, findText } = options
 
   const highlight = await createCodeHighlighter(listCodeLanguages(source, options))
-  const article = buildReadingView(source, { ...options, ...createPictureLookup(svgs), deckConfig: config, highlight })
+  const article = buildReadingView(source, { ...options, ...createPictureLookup(svgs), highlight })
   highlight.dispose()
 
-  const followed = deckFigures ? followSlides(article, deckFigures) : article.passages
-  const passages = followed.map(passage => legacy.upgradePassage?.(passage, article.language) ?? passage)
+  const passages = deckFigures ? followSlides(article, deckFigures) : article.passages
   const { reading, pictures: configured } = await loadConfigDiagrams({ ...article, passages }, deckFigures?.svgs)
   const language = resolveLanguage(reading.language)
   const hasPlayground = links.cluster !== undefined

@@ -5,7 +5,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { parseDrawing } from '#client/pictures'
 import { toRouteAlias } from '#compiler'
 import { listCaptionIds } from '#compiler/inputs'
-import legacy from '#extension/captions'
+import { findIllustrationFile } from '../illustration-files.ts'
 import { createFigurePassage } from './figure-passage.ts'
 import { replaceCaptionList } from './shown-captions.ts'
 
@@ -39,12 +39,12 @@ function followCaptions(passage: ReadingPassage, captions: string[] | undefined)
   return { ...passage, captions, bodyHtml: replaceCaptionList(passage.bodyHtml, passage.captions ?? [], captions) }
 }
 
-/** The captions of a redrawn picture and those of any other aren't interchangeable. */
-function hasCaptionsFor({ id, config }: ReadingPassage, { captions, captionIds }: SlideFigures): boolean {
+/** The captions of another of Podium's illustrations don't fit the passage's picture. */
+function hasCaptionsFor({ config }: ReadingPassage, { captions, captionIds, components }: SlideFigures): boolean {
   if (!captions) return false
 
-  const redrawnId = legacy.getRedrawnId?.(id)
-  return !redrawnId || captionIds.includes(redrawnId) === listCaptionIds(config).includes(redrawnId)
+  const [id] = listCaptionIds(config)
+  return id === undefined || captionIds.includes(id) || !components.some(name => findIllustrationFile(name))
 }
 
 /** Returns undefined for a named diagram. */

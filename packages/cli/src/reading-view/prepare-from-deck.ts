@@ -1,6 +1,7 @@
 import type { SlideInfo } from '@slidev/types'
 import type { BrandingConfig } from '#client/themes'
-import type { CompiledSource, OutlineContent } from '../deck/types.ts'
+import type { ArticleSource } from '../deck/project-config.ts'
+import type { OutlineContent } from '../deck/types.ts'
 import type { SiteLesson } from '../site/site.ts'
 import type { PreparedReading, ReadingViewOptions } from './build.ts'
 import type { SlideIndex } from './index-slides.ts'
@@ -26,12 +27,12 @@ import { insertSlideFigures } from './insert-slide-figures.ts'
 import { loadOutlineAssets } from './outline-assets.ts'
 
 /** A compiled deck and its article. */
-export interface ReadableDeck extends Partial<CompiledSource>, Pick<ReadingViewOptions, 'downloads'> {
+export interface ReadableDeck extends Partial<ArticleSource>, Pick<ReadingViewOptions, 'downloads'> {
   entry: string
   article: string
   language: string
   /** For an outline: the article to show. */
-  citedArticle?: CompiledSource
+  citedArticle?: ArticleSource
   outline?: OutlineContent
   lesson?: SiteLesson
 }
@@ -62,11 +63,10 @@ export async function prepareDeckReading(
   { entry, language: deckLanguage, citedArticle, outline, lesson, ...located }: ReadableDeck,
   siteOptions?: Pick<ReadingViewOptions, 'links' | 'address'>,
 ): Promise<DeckReading> {
-  const { article, path, config, hiddenParts }: CompiledSource =
+  const { article, path, config }: ArticleSource =
     citedArticle ??
     (located.path === undefined ? await resolveArticle(located.article) : { ...located, path: located.path })
-  const { source: saved, embedded } = await readSource(path, article)
-  const source = hiddenParts?.source ?? saved
+  const { source, embedded } = await readSource(path, article)
   const language = outline?.articleLanguage ?? deckLanguage
   const page = join(dirname(entry), 'index.html')
   const { find, files, drawings } = createImageLookup(path, page, embedded)
@@ -90,7 +90,6 @@ export async function prepareDeckReading(
     deckConfig: extended?.config ?? config,
     base: extended?.base,
     findImage: find,
-    hiddenParts,
     findText,
     lessonLinks: lesson?.links,
     downloads: located.downloads,

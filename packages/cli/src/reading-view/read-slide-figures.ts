@@ -12,6 +12,7 @@ import { extractTemplate } from '../deck/tags/extract-template.ts'
 import { parseTags } from '../deck/tags/parse-tags.ts'
 import { formatProblem, parseProblem } from '../log/format-problems.ts'
 import { logProgress } from '../log/log.ts'
+import { replaceRedrawnPictures } from '../migrations/replace-redrawn-pictures.ts'
 import { findNamedDiagram } from '../named-diagrams.ts'
 import { formatDiagramTag, readProps } from '../slidev/fences/directives.ts'
 import { findFences, replaceFences } from '../slidev/fences/find-fences.ts'
@@ -136,7 +137,7 @@ export async function readSlideFigures(
     if (slides.has(alias)) continue
 
     const markdown = replaceFences(content, fence => fence.prefix + formatTags(readPublicSource(fence, context)))
-    const figures = readFigures(markdown, frontmatter.captions, isDiagram)
+    const figures = readFigures(replaceRedrawnPictures(markdown), frontmatter.captions, isDiagram)
     for (const name of listAliases(alias)) slides.set(name, figures)
   }
   return { slides, svgs }

@@ -24,16 +24,16 @@ export interface OutputFolder {
   /** Files that are known to be written, so that a conflict is reported before any slow work. */
   expectedFiles?: readonly string[]
   /** Lists the generated files in output from a release that wrote no manifest. */
-  listReleasedFiles?: (folder: string) => string[]
+  listFilesWithoutManifest?: (folder: string) => string[]
   /** Records checksums, and backs up a file that was edited before it is replaced or removed. */
   keepsEdits?: boolean
   /** For a partial output: whether an earlier file stays, although it wasn't written again. */
   isRetained?: (name: string) => boolean
 }
 
-function listOwnedFiles(root: string, { listReleasedFiles }: OutputFolder): Set<string> {
+function listOwnedFiles(root: string, { listFilesWithoutManifest }: OutputFolder): Set<string> {
   const manifest = readManifest(root)
-  const listed = manifest ? [...manifest, MANIFEST_FILE] : (listReleasedFiles?.(root) ?? [])
+  const listed = manifest ? [...manifest, MANIFEST_FILE] : (listFilesWithoutManifest?.(root) ?? [])
   return new Set(listed.filter(name => isPlainFileIn(root, name)))
 }
 

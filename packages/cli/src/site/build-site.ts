@@ -10,7 +10,7 @@ import { readManifest } from '../safe-write/generated-files-manifest.ts'
 import { statEntry } from '../safe-write/real-path.ts'
 import { buildDecks } from './build-decks.ts'
 import { keepUsersNotFoundPage } from './keep-users-not-found-page.ts'
-import { listReleasedSiteFiles } from './list-legacy-site-files.ts'
+import { listSiteFiles } from '../migrations/list-site-files.ts'
 import {
   HANDOUT_FILES,
   PLAYGROUND_FOLDER,
@@ -96,7 +96,7 @@ export function assertCanWriteSite(out: string, articles: readonly string[]): vo
     path: out,
     inputs: articles,
     expectedFiles: PAGE_FILES,
-    listReleasedFiles: listReleasedSiteFiles,
+    listFilesWithoutManifest: listSiteFiles,
   })
 }
 
@@ -112,7 +112,7 @@ export async function buildSite(options: SiteOptions): Promise<void> {
   const playgrounds = hooks ? await Promise.all(decks.map(hooks.describePlayground)) : []
   hooks?.assertUniqueExercises(playgrounds)
   const hasPlayground = hooks !== undefined && (playground || playgrounds.some(({ isNeeded }) => isNeeded))
-  const output = { path: out, expectedFiles: listExpectedFiles(decks), listReleasedFiles: listReleasedSiteFiles }
+  const output = { path: out, expectedFiles: listExpectedFiles(decks), listFilesWithoutManifest: listSiteFiles }
   const site = { decks, course, address, notes, hasPlayground, playgrounds, onWarning }
   await writeOutputFolder(output, async draft => {
     await shareBrowser(() => writeSite(site, draft))

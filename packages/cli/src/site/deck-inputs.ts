@@ -73,8 +73,8 @@ export function listSaveTimes(deck: SiteDeck): (number | undefined)[] {
 type HashedField = 'entry' | 'text' | 'path' | 'dependencies' | 'outline' | 'downloads'
 
 function describeDeck(deck: SiteDeck): CacheKey<SiteDeck, HashedField> {
-  const { article, citedArticle, config, hiddenParts, lesson, language, title, pdf } = deck
-  return { article, citedArticle, config, hiddenParts, lesson, language, title, pdf }
+  const { article, citedArticle, config, lesson, language, title, pdf } = deck
+  return { article, citedArticle, config, lesson, language, title, pdf }
 }
 
 /** A deck reads `playgrounds` only through `hasPlayground`. */

@@ -28,15 +28,12 @@ export interface SiteHeader {
   scriptHash: string
 }
 
-/**
- * Runs before the first paint. `data-scheme` fixes a page's scheme, and the class `dark` is its default. The reading
- * view of earlier releases stored its own choice.
- */
+/** Runs before the first paint. `data-scheme` fixes a page's scheme, and the class `dark` is its default. */
 export const COLOUR_SCHEME_SCRIPT =
-  `((d,k,o,s)=>{try{const l=localStorage;if(l[o]&&(l[k]??'auto')=='auto')l[k]=l[o];l.removeItem(o);s=l[k]}catch{}` +
+  `((d,k,s)=>{try{s=localStorage[k]}catch{}` +
   `s=d.dataset.scheme??s;d.classList.add('js');d.classList.toggle('dark',s=='dark'||s!='light'&&` +
   `(d.classList.contains('dark')||matchMedia('(prefers-color-scheme: dark)').matches))})` +
-  `(document.documentElement,'${COLOUR_SCHEME_KEY}','podium-scheme')`
+  `(document.documentElement,'${COLOUR_SCHEME_KEY}')`
 
 /** A page hides the header with the class `no-site-header` on `<html>`. */
 const STYLE = `:root{--site-header:48px}

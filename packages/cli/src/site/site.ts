@@ -1,5 +1,6 @@
 import type { DownloadLink } from '#compiler'
-import type { CompiledSource, OutlineContent } from '../deck/types.ts'
+import type { ArticleSource } from '../deck/project-config.ts'
+import type { OutlineContent } from '../deck/types.ts'
 import type { DeckPlayground } from '../extension.ts'
 import type { SitePage } from './render-site-header.ts'
 import { PLAYGROUND_FOLDER } from './site-paths.ts'
@@ -12,13 +13,13 @@ export interface DeckListing {
 }
 
 /** A generated deck on disk. Without an article, it gets no reading view. */
-export interface SiteDeck extends DeckListing, Partial<CompiledSource> {
+export interface SiteDeck extends DeckListing, Partial<ArticleSource> {
   /** Path of the deck. */
   entry: string
   /** The deck, if it isn't on disk. */
   text?: string
   /** For an outline: the article that the reading view shows. */
-  citedArticle?: CompiledSource
+  citedArticle?: ArticleSource
   outline?: OutlineContent
   /** Set to false to skip `slides.pdf` and the handouts. */
   pdf?: boolean

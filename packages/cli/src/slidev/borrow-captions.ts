@@ -1,11 +1,9 @@
 /** The talk's captions are in its article. In another deck, a tag without captions borrows them from the talk's deck. */
 import { existsSync, readFileSync } from 'node:fs'
-import { isDeepStrictEqual } from 'node:util'
 import { parseDocument } from 'yaml'
 import { resolveProjectPath } from '#base/paths'
 import { SLIDEV_LAYOUTS } from '#client/slidev'
 import { listCaptionIds } from '#compiler/inputs'
-import legacy from '#extension/captions'
 import content from '#extension/content'
 import { findComponentFile } from '../component-files.ts'
 import { readNamedSources } from '../named-diagrams.ts'
@@ -13,10 +11,8 @@ import { convertFencesToTags } from './fences/named-fences.ts'
 import { readComponentTags, toPascalCase } from './read-component-tags.ts'
 
 interface CaptionedTag {
-  markup: string
   /** Its name, and the value of the prop that selects what it shows: `Street/morning`. */
   id: string
-  isUntranslated: boolean
   readCaptions: () => string[] | undefined
 }
 
@@ -35,9 +31,7 @@ const RE_DYNAMIC = /\.vue["']|<component\s|:(?:name|of|tells|view)=|v-bind=/
 const UNCAPTIONED_TAGS = new Set([
   'CheatSheet',
   'ClusterMap',
-  'ClusterStar',
   'ClusterStrand',
-  'CoverArt',
   'EtcdWatch',
   'PracticeTask',
   'Scene',
@@ -76,52 +70,42 @@ export function findTalkDeck(language: string): string | undefined {
   return listTalkDecks(language).find(existsSync)
 }
 
+/** A tag without a `view` takes the captions of its component's only view in the talk. */
+function listDefaultViews(tags: CaptionedTag[]): CaptionedTag[] {
+  const byComponent = Map.groupBy(tags, ({ id }) => id.split('/')[0]!)
+  return [...byComponent].flatMap(([id, [only, ...others]]) => (others.length === 0 ? { ...only!, id } : []))
+}
+
 /** Every export calls this, so it doesn't parse the whole deck. */
 function listCaptionedTags(language: string): CaptionedTag[] {
   const paths = listTalkDecks(language)
   const path = paths.find(existsSync)
   const deck = path ? readFileSync(path, 'utf8').replaceAll('\r\n', '\n') : ''
-  return [...withDiagramTags(deck, path === paths[0] ? language.toLowerCase() : 'en').matchAll(RE_CAPTIONED_SLIDE)].map(
-    ([, yaml, markup, name]) => ({
-      markup: markup!,
-      id: [name, (RE_VIEW.exec(markup!) ?? RE_VARIANT.exec(markup!))?.[1]].filter(Boolean).join('/'),
-      isUntranslated: path !== paths[0],
-      readCaptions: () => parseDocument(yaml!).toJS()?.captions,
-    }),
-  )
+  const tagged = withDiagramTags(deck, path === paths[0] ? language.toLowerCase() : 'en')
+
+  const tags = [...tagged.matchAll(RE_CAPTIONED_SLIDE)].map(([, yaml, markup, name]) => ({
+    id: [name, (RE_VIEW.exec(markup!) ?? RE_VARIANT.exec(markup!))?.[1]].filter(Boolean).join('/'),
+    readCaptions: () => parseDocument(yaml!).toJS()?.captions,
+  }))
+  return [...tags, ...listDefaultViews(tags)]
 }
 
-function listIds(tags: CaptionedTag[]): string[] {
-  return [...new Set([...tags.map(({ id }) => id), ...(legacy.ids ?? [])])]
-}
-
-function readTalkCaptions(tags: CaptionedTag[], id: string, language: string): string[] | undefined {
-  const tag = tags.find(candidate => candidate.id === id)
-  const captions = tag?.readCaptions()
-  return legacy.upgradeCaptions?.(id, language, captions, tag?.isUntranslated) ?? captions
+function readTalkCaptions(tags: CaptionedTag[], id: string): string[] | undefined {
+  return tags.find(tag => tag.id === id)?.readCaptions()
 }
 
 /** Returns the talk's captions for a component with these props. */
 export function findTalkCaptions(name: string, props: object, language: string): string[] | undefined {
   const tags = listCaptionedTags(language)
-  const known = listIds(tags)
-  const id = listCaptionIds({ component: name, props: { ...props } }).find(candidate => known.includes(candidate))
-  return id ? readTalkCaptions(tags, id, language) : undefined
-}
-
-/** Returns the captions of the talk's slide that has exactly this tag, unless the user keeps them elsewhere. */
-export function findCaptionsOfTag(markup: string, language: string): string[] | undefined {
-  const tag = listCaptionedTags(language).find(candidate => candidate.markup === markup)
-  const captions = tag?.readCaptions()
-  return tag && isDeepStrictEqual(captions, readTalkCaptions([tag], tag.id, language)) ? captions : undefined
+  const ids = listCaptionIds({ component: name, props: { ...props } })
+  return ids.map(id => readTalkCaptions(tags, id)).find(Boolean)
 }
 
 /** Lists the components that markup uses, in PascalCase. */
 function listComponents(markup: string): string[] {
   return [...new Set(markup.match(RE_TAG))].flatMap(tag => {
     const name = toPascalCase(tag)
-    if (RE_HTML_NAME.test(tag) && !findComponentFile(name) && !findComponentFile(tag)) return []
-    return name === 'Landscape' ? 'LandscapeLayers' : name
+    return RE_HTML_NAME.test(tag) && !findComponentFile(name) && !findComponentFile(tag) ? [] : name
   })
 }
 
@@ -138,27 +122,22 @@ function isCustomLayout(layout: unknown): boolean {
 
 /** Adds `borrowedCaptions`, which `useCaptions` reads, to a slide that may show the talk's tags but has no captions. */
 export function borrowCaptions(source: string, frontmatter: Record<string, unknown>, language = 'en'): void {
+  if (frontmatter.captions) return
+
   const markup = source.replace(RE_CODE, '')
   const used = listComponents(markup).filter(name => !UNCAPTIONED_TAGS.has(name))
   const mayShowAny = isCustomLayout(frontmatter.layout) || (markup.includes('<') && RE_DYNAMIC.test(markup))
   if (used.length === 0 && !mayShowAny) return
 
   const tags = listCaptionedTags(language)
-  const ids = listIds(tags)
+  const ids = [...new Set(tags.map(({ id }) => id))]
   const shown = ids.filter(id => {
     const [name, variant = ''] = id.split('/')
     return used.includes(name!) && markup.includes(variant) && !showsOtherView(markup, name!, variant)
   })
 
-  if (frontmatter.captions) {
-    for (const id of shown)
-      frontmatter.captions =
-        legacy.upgradeCaptions?.(id, language, frontmatter.captions as string[]) ?? frontmatter.captions
-    return
-  }
-
   // A user's component can wrap any illustration.
   const hasWrapper = used.some(name => !ids.some(id => id.split('/')[0] === name))
-  const borrowed = (hasWrapper || mayShowAny ? ids : shown).map(id => [id, readTalkCaptions(tags, id, language)])
+  const borrowed = (hasWrapper || mayShowAny ? ids : shown).map(id => [id, readTalkCaptions(tags, id)])
   if (borrowed.length > 0) frontmatter.borrowedCaptions = Object.fromEntries(borrowed)
 }

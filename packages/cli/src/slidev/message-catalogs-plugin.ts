@@ -2,24 +2,17 @@ import type { Plugin } from 'vite'
 import type { Messages } from '#client/translate'
 import { normalizePath } from 'vite'
 import { resolveProjectPath } from '#base/paths'
-import { FALLBACK_SUFFIX, getCatalog, listCatalogFiles, listLanguages, readMessages } from '#client/catalogs'
+import { getCatalog, listCatalogFiles, listLanguages, readMessages } from '#client/catalogs'
 
 const PREFIX = '/@podium/messages/'
 const NODE_MODULE = normalizePath(resolveProjectPath('packages/client/src/locales/catalogs.ts'))
 const FORMATTER_MODULE = normalizePath(resolveProjectPath('packages/client/src/locales/messages.ts'))
-const FALLBACK_MODULE = normalizePath(resolveProjectPath('packages/client/src/locales/fallback.ts'))
 const PARSER = '@formatjs/icu-messageformat-parser'
 const NAMESPACE_CALL = /\b(?:useMessages|getMessages)\(\s*["']([\w.-]+)["']/
 
 /** The browser's version of `catalogs.ts`. Each namespace module adds itself to it. */
 function generateRegistry(): string {
-  const hasFallbacks = JSON.stringify(listLanguages().map(readMessages)).includes(`${FALLBACK_SUFFIX}":`)
-  const fallback = hasFallbacks
-    ? `export { withFallback } from ${JSON.stringify(FALLBACK_MODULE)}`
-    : 'export const withFallback = format => format'
-
-  return `${fallback}
-export const languages = ${JSON.stringify(listLanguages())}
+  return `export const languages = ${JSON.stringify(listLanguages())}
 export const namespaces = {}
 export const getCatalog = (namespace, language) => namespaces[namespace]?.[language] ?? {}`
 }

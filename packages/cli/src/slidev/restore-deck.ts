@@ -6,6 +6,7 @@ import { basename, dirname, resolve } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { load } from '@slidev/parser/fs'
 import extension from '#extension'
+import { replaceRedrawnPictures } from '../migrations/replace-redrawn-pictures.ts'
 import { createFenceContext, restoreFences } from './fences/restore-fences.ts'
 import { followEditedHeadings } from './follow-edited-headings.ts'
 import { parseDeck } from './parse-deck.ts'
@@ -82,7 +83,7 @@ export async function restoreDeck(text: string, path: string): Promise<string> {
   followEditedHeadings(slides, text)
 
   const context = createFenceContext(slides[0]!.frontmatter, path)
-  for (const slide of slides) slide.content = restoreFences(slide.content, context)
+  for (const slide of slides) slide.content = restoreFences(replaceRedrawnPictures(slide.content), context)
 
   slides[0]!.frontmatter = await restoreHeadmatter(slides[0]!.frontmatter, path)
   const times = await listRunningTimes(slides.map(({ frontmatter }) => frontmatter))

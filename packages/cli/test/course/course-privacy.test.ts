@@ -172,7 +172,6 @@ describe('a lesson that is held back', () => {
     ['{{#include _a.md}}', { '_a.md': '![[exams/b]]', 'exams/b.md': DRAFT }, ['1-lab.md:7 draft-included']],
     ['{{#include 4-exam.md}}', { '1-lab.outline.md': createOutline('1-lab.md') }, ['1-lab.md:7 draft-included']],
     [hide('{{#include 4-exam.md}}'), {}, []],
-    ['<!-- slide: this, hide -->\n\n{{#include 4-exam.md}}', {}, []],
     ['{{#include 0-a.md}}', {}, []],
     ['Write `{{#include 0-a.md}}`.', {}, []],
   ])('gets a warning where public text includes it: %j', async (text, files, warnings) => {

@@ -1,7 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { collectAssetRequests } from '#compiler'
 import { sampleCases } from '../../../compiler/test/sweep.ts'
 import { renderArticleDiagrams } from '../../src/deck/render-diagrams.ts'
 import { loadArticleDiagrams } from '../../src/reading-view/article-diagrams.ts'
@@ -61,15 +60,4 @@ it('asks to install a damaged pack again', async () => {
   writeFileSync(join(project, 'node_modules/@iconify-json/zoo/icons.json'), '{"pre')
 
   expect((await render(project, ARCHITECTURE)).problems).toEqual([expect.stringContaining('npm install')])
-})
-
-it('draws no icon in an article that hides a slide', async () => {
-  const project = createProject({})
-  installPack(project, '1.0.0', '<circle r="7.5"/>')
-  await render(project, FLOWCHART)
-  const article = `## Title\n\n~~~mermaid\n${FLOWCHART}\n~~~\n\n## Empty\n\n<!-- slide: this, hide only -->`
-  const { problems, wide } = await render(project, collectAssetRequests(article, 'a.md').diagrams[0]!.source)
-
-  expect(problems).toEqual([expect.stringContaining('keeps its old diagrams')])
-  expect(wide).not.toContain('r="7.5"')
 })

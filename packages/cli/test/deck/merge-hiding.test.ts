@@ -43,7 +43,6 @@ function expectHidden({ text, warnings }: ReturnType<typeof mergeDecks>) {
 
 it.each([
   ['{#exam}', '$&\n\n<!-- slide: hide -->'],
-  ['{#exam}', '$&\n\n<!-- slide: this, hide -->'],
   ['{#exam}', '{#exam .hidden}'],
   ['{#exam}', '{#renamed}\n\n<!-- slide: hide -->'],
   [EXAM, '<!-- slide: hide start -->\n\n$&\n<!-- slide: hide end -->\n'],

@@ -112,23 +112,6 @@ it("draws classes, grids and an outline's subtitles and highlight", async () => 
   expect((await renderArticle('a.md', fence(retry)))[0]).toContain('foreign-diagram')
 })
 
-it('keeps a narrow diagram narrow if the text beside it may be hidden', async () => {
-  const diagram = fence('flowchart TB\n  a --> b --> c --> d --> e')
-  const svgs = await renderArticle('a.md', diagram, `<!-- slide: this, hide only -->\n\n${diagram}\n\n- A secret`)
-  expect(svgs.map(svg => Number(parseDrawing(svg)!.attributes.width) > 460)).toEqual([true, false])
-})
-
-it('leaves styles and titles to Mermaid if their size may decide what is hidden', async () => {
-  const sources = [
-    `${flowchart}\n  style fix fill:#f96`,
-    `---\ntitle: Doors\n---\n${states}`,
-    'sequenceDiagram\n  title Talk\n  a->>b: hello',
-  ]
-  const svgs = await renderArticle('a.md', ...sources.map(fence), '<!-- slide: this, hide only -->\n\nA secret')
-
-  expect(svgs.map(svg => svg.includes('foreign-diagram'))).toEqual([true, true, true])
-})
-
 it('shares a layout only between diagrams whose nodes keep their order', async () => {
   const tree = 'flowchart TB\n  4 --> 2 & 5\n  2 --> 1 & 3'
   const rotated = 'flowchart TB\n  2 --> 1 & 4\n  4 --> 3 & 5'

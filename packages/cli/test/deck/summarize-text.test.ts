@@ -32,14 +32,7 @@ it('repeats the time limit in the commands', () => {
 it('counts only public text', () => {
   const hidden = `<!-- slide: hide start -->\n\n${PROSE}\n<!-- slide: hide end -->`
   expect(summarize(`## A\n\n- one\n- two\n\n<!-- note: ${createParagraph(5)} -->\n\n${hidden}`)).toEqual([OUTLINE_TIP])
-  expect(summarize(`## A\n\nText.\n\n## B\n\n${createParagraph(5)}\n\n<!-- slide: this, hide -->`)).toEqual([
-    OUTLINE_TIP,
-  ])
-})
-
-it('asks for hide ranges before the setting moves slide breaks', () => {
-  const [, line] = summarize(`${PROSE}\n## B\n\nText.\n\n<!-- slide: this, hide only -->`)
-  expect(line).toMatch(/first replace .* "slide: hide start" .* Then add "density: reading"/)
+  expect(summarize(`## A\n\nText.\n\n## B\n\n${createParagraph(5)}\n\n<!-- slide: hide -->`)).toEqual([OUTLINE_TIP])
 })
 
 it("doesn't name the setting where it wouldn't help", () => {

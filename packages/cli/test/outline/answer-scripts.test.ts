@@ -155,7 +155,6 @@ describe('a revision', () => {
 
   it.each([
     `${addScript(B, 'ZQ')}\n<!-- slide: hide -->`,
-    `${addScript(B, 'ZQ')}\n<!-- slide: this, hide -->`,
     `<!-- slide: hide start -->\n${createScript('ZQ')}\n<!-- slide: hide end -->`,
     `%%\n${createScript('ZQ')}\n%%`,
     `<!-- old: ${createScript('ZQ')} -->`,

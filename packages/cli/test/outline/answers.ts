@@ -15,7 +15,7 @@ import { createProject } from '../run-podium.ts'
 const createSvg = (width: number) => `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="300"/>`
 
 export const FILES = {
-  'builds.md': `${ARTICLE.replace('times.png', 'times.svg')}\n## Chart\n\n<!-- slide: this, hide -->\n\n![](hidden.svg)\n`,
+  'builds.md': `${ARTICLE.replace('times.png', 'times.svg')}\n## Chart\n\n<!-- slide: hide -->\n\n![](hidden.svg)\n`,
   'times.svg': createSvg(600),
   'hidden.svg': createSvg(601),
   'other.svg': createSvg(602),

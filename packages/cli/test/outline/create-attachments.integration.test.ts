@@ -40,7 +40,7 @@ describe('createAttachments', () => {
     const paths = ['wide.svg', './wide.svg', 'broken.png', 'red.svg#xywh=percent:60,0,40,100', 'a.drawing.svg']
     const images = paths.map(path => `![Chart](${path})`).join('\n\n')
     const folder = createProject({
-      'post.md': `# Post\n\n${images}\n\n## Secret\n\n<!-- slide: this, hide -->\n\n![](red.svg)\n`,
+      'post.md': `# Post\n\n${images}\n\n## Secret\n\n<!-- slide: hide -->\n\n![](red.svg)\n`,
       'wide.svg': createSvg('blue', 3200),
       'red.svg': createSvg('red'),
       'a.drawing.svg': '<svg viewBox="0 0 868 330"><text x="99" y="99">Cache</text></svg>',

@@ -191,10 +191,9 @@ it.each(
 
 it.each(
   [DIRECTIVE, `<!-- slide: scene etcd-watch, input ${JSON.stringify(WATCH)} -->`].flatMap(scene => [
-    `<!-- slide: this, hide -->\n\n${scene}\n\nText.`,
-    `${scene}\n\n<!-- slide: this, hide -->\n\nText.`,
-    `<!-- slide: this, hide -->\n\nText.\n\n${scene}`,
-    `${scene}\n\n<!-- slide: this, hide -->\n\nText.\n\n<!-- slide: break -->\n\nMore.`,
+    `<!-- slide: hide -->\n\n${scene}\n\nText.`,
+    `${scene}\n\n<!-- slide: hide -->\n\nText.`,
+    `<!-- slide: hide start -->\n\n${scene}\n\nText.\n\n<!-- slide: hide end -->\n\nMore.`,
   ]),
 )('publishes nothing of a file on the hidden slide of %j', async body => {
   enterProject({ 'talk.md': createArticle(body) })
@@ -228,7 +227,7 @@ it.each([
   expect(pages.join('\n')).not.toContain('zebra')
 })
 
-it.each([`<!-- slide: this, hide -->\n\nText.\n\n${INCLUDE}`, `${INCLUDE}\n\n<!-- slide: this, hide -->\n\nText.`])(
+it.each([`<!-- slide: hide -->\n\nText.\n\n${INCLUDE}`, `${INCLUDE}\n\n<!-- slide: hide -->\n\nText.`])(
   'has no figure for the custom slide of the hidden slide %j',
   async body => {
     enterProject({ 'talk.md': createArticle(body), 'a.slide.md': TAG })

@@ -71,7 +71,7 @@ it('leads from the sections of a cited article to the slides of its outline', as
 })
 
 it('lists an exercise once, under the first section that offers it', async () => {
-  const offer = '<!-- slide: task who-deletes -->\n\nText.'
+  const offer = '<!-- slide: exercise who-deletes -->\n\nText.'
   const { chapters } = await readContents({ 'bees.md': `# Bees\n\n## One\n\n${offer}\n\n## Two\n\n${offer}` })
   expect(chapters.flatMap(({ exercises }) => exercises)).toEqual([
     { id: 'who-deletes', title: expect.stringMatching(/\w/), section: 'one' },

@@ -35,8 +35,9 @@ It keeps for years.
 
 <!-- slide: break -->
 
-<!-- slide: this, hide -->
+<!-- slide: hide start -->
 ![A jar](hidden.svg)
+<!-- slide: hide end -->
 `
 
 it('the reading view includes only the images that it shows', async () => {

@@ -8,7 +8,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { resolveProjectPath } from '#base/paths'
 import { writeOutputFolder } from '../../src/safe-write/folder.ts'
 import { formatManifest, MANIFEST_FILE } from '../../src/safe-write/generated-files-manifest.ts'
-import { listReleasedSiteFiles } from '../../src/site/list-legacy-site-files.ts'
+import { listSiteFiles } from '../../src/migrations/list-site-files.ts'
 
 type Files = Record<string, string>
 
@@ -38,7 +38,7 @@ function readFiles(folder: string): Files {
 }
 
 function build(files: Files, path = site): Promise<void> {
-  return writeOutputFolder({ path, listReleasedFiles: listReleasedSiteFiles }, async draft => writeFiles(draft, files))
+  return writeOutputFolder({ path, listFilesWithoutManifest: listSiteFiles }, async draft => writeFiles(draft, files))
 }
 
 const USER_FILES = { 'CNAME': 'example.org', '.git/HEAD': 'gh-pages', 'assets/logo.png': 'mine' }
@@ -63,7 +63,7 @@ it.each(['assets/logo.png', 'CNAME/index.html', 'assets'])('changes nothing when
 it('reports a predictable collision before it builds', async () => {
   writeFiles(site, { 'index.html': 'mine', 'sw.js': 'const files = ["index.html"]' })
   const write = vi.fn()
-  const output = { path: site, expectedFiles: ['index.html'], listReleasedFiles: listReleasedSiteFiles }
+  const output = { path: site, expectedFiles: ['index.html'], listFilesWithoutManifest: listSiteFiles }
   await expect(writeOutputFolder(output, write)).rejects.toThrow('index.html: refusing to overwrite')
   expect(write).not.toHaveBeenCalled()
 })

@@ -197,7 +197,7 @@ it('puts only public text on a story page', () => {
   expect(page).toContain('<title>The outage</title>')
   expect(page).toContain('We change the image.')
   expect(page).not.toContain('ZQ')
-  write('told.md', `# Review\n\n## Open\n\nText.\n\n## Outage\n\n<!-- slide: this, hide -->\n\nText.\n\n${directive}\n`)
+  write('told.md', `# Review\n\n## Open\n\nText.\n\n## Outage\n\n<!-- slide: hide -->\n\nText.\n\n${directive}\n`)
   expect(runPodium(command)).toMatchObject({
     status: 1,
     stderr: expect.stringContaining('has no <!-- slide: recording'),

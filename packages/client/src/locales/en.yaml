@@ -1,5 +1,4 @@
 scene:
-  repeated: '{count} × {label}'
   problem: The scene {name} cannot be played.
   controls:
     label: Scene
@@ -24,9 +23,6 @@ scene:
     timed-out: timed out
     of-members: '{count, plural, =1 {one} =2 {two} other {#}} of {all, plural, =3 {three} =5 {five} other {#}}'
     times: '{count, number} events'
-    free: '{percent, number}% free'
-    memory: memory
-    points: points
     visitor: visitor
     at-least: at least {count, number}
     at-most: at most {count, number}
@@ -40,13 +36,9 @@ scene:
     load-balancer: load balancer
     port: nodePort {port}
     rule: 'web → one of {count, number}'
-    before: before
-    after: after
     ready: ready
     wanted: total
   chart:
-    amount: '{requested, number} of {allocatable, number}'
-    amount-adding: '{requested, number} + {adding, number} of {allocatable, number}'
     others: others
     node-lifecycle-controller: node lifecycle controller
     night:
@@ -58,7 +50,6 @@ scene:
       answered: Every visitor gets an answer
       unanswered: '1 visitor in {total, number}: no answer'
       not-ready: not ready
-      deleted: deleted
       taint: taint
       taint-effect: 'taint: {effect}'
       no-execute: Evicts pods once their toleration runs out
@@ -95,8 +86,6 @@ scene:
       scheduled: 'A watch event about pod {next} reaches the scheduler. {node} is tainted and {target} has room, so it binds {next} to {target}.'
       running: 'A watch event about pod {next} reaches {target}’s kubelet, which starts {next} and reports it Ready.'
       repaired: 'A timeline: for {unknownAt, number} s, one visitor in {total, number} gets no answer. For {tolerationSeconds, number} s more, {one} and {other} answer every visitor. Then {next} starts.'
-      back: '{node} sends heartbeats again and is Ready. Pod {pod} is still Terminating.'
-      removed: '{node}’s kubelet deletes pod {pod}.'
     stage:
       filter: Filter
       score: Score
@@ -366,16 +355,7 @@ scene:
     kube-proxy: kube-proxy
     kube-apiserver: API server
     etcd: etcd
-  # Only copies of the node scenes of 9b7368f use these.
-  night:
-    silent: “{node} is silent”
-    crosses-out: “I cross {pod} out”
-    no-way: “No way to {pod} now”
-    gives-up: “I give {pod} up”
-    counts: '“{wanted} − {left} = {missing}: pod {next}”'
-    places: “{next}? To {node}”
   watch:
-    objects: '{count, number} objects'
     watchers: '{count, plural, one {One watcher} other {# watchers}}'
     controller: '{name} controller'
     parts: '{first} · {last}'
@@ -489,16 +469,6 @@ scene:
     skipped: 'Not shown: other resources, and routine revisions in etcd.'
     resumed: '{subject} {count, plural, one {resumes} other {resume}} from {versions, plural, one {resourceVersion {resourceVersion}} other {their last resourceVersion}}. {hasEvents, select, true {The watch cache replays the missed events, in order.} other {No missed event matches.}}'
     simplified: 'Not shown: minor fields, and controllers’ writes to other resources. +N counts further MODIFIED events.'
-    # For copies of a released watch script.
-    times: '{type}{count, plural, one {} =2 { twice} other { # times}}'
-    repeated-change: '{count, plural, one {once more} =2 {twice more} other {# more times}}: {change}'
-    no-change: 'Nothing changes: no revision, no event'
-    error: kubectl reports an error
-    repeats: 'That happens {count, plural, one {once more} =2 {twice more} other {# more times}}.'
-    counted: '{subject} {count, plural, one {gets} other {get}} {counts}{hasOthers, select, true {, for {object}} other {}}.'
-    on-node: '{program} on {node}'
-    removed: '{path} removed'
-    change: '{outcome, select, created {create {object}} deleted {delete {object}} terminating {delete {object}} held {delete {object}} finalized {remove the last finalizer} ready {{object}: Ready} status {{object} · status} other {{object}}}'
   timeline:
     listed: listed
     empty-list: nothing

@@ -1,5 +1,4 @@
 scene:
-  repeated: '{count} × {label}'
   problem: La scène {name} ne peut pas être jouée.
   controls:
     label: Scène
@@ -24,9 +23,6 @@ scene:
     timed-out: délai dépassé
     of-members: '{count, plural, =1 {un} =2 {deux} other {#}} sur {all, plural, =3 {trois} =5 {cinq} other {#}}'
     times: '{count, number} événements'
-    free: '{percent, number} % libre'
-    memory: mémoire
-    points: points
     visitor: visiteur
     at-least: min. {count, number}
     at-most: max. {count, number}
@@ -40,13 +36,9 @@ scene:
     load-balancer: load balancer
     port: nodePort {port}
     rule: 'web → l’un des {count, number}'
-    before: avant
-    after: après
     ready: prêts
     wanted: total
   chart:
-    amount: '{requested, number} sur {allocatable, number}'
-    amount-adding: '{requested, number} + {adding, number} sur {allocatable, number}'
     others: autres
     node-lifecycle-controller: contrôleur de nœuds
     night:
@@ -58,7 +50,6 @@ scene:
       answered: Chaque visiteur est servi
       unanswered: '1 visiteur sur {total, number} sans réponse'
       not-ready: non prêt
-      deleted: supprimé
       taint: taint
       taint-effect: 'taint : {effect}'
       no-execute: Évince les pods quand leur tolérance expire
@@ -94,8 +85,6 @@ scene:
       scheduled: 'Le scheduler reçoit un événement sur le pod {next}. {node} a un taint et {target} a de la place : il affecte {next} à {target}.'
       running: 'Le kubelet de {target} reçoit un événement sur le pod {next}, le démarre et le déclare Ready.'
       repaired: 'Une frise : pendant {unknownAt, number} s, un visiteur sur {total, number} reste sans réponse. Pendant {tolerationSeconds, number} s de plus, {one} et {other} servent tous les visiteurs. Puis {next} démarre.'
-      back: '{node} envoie de nouveau des heartbeats et redevient Ready. Le pod {pod} est toujours Terminating.'
-      removed: 'Le kubelet de {node} supprime le pod {pod}.'
     stage:
       filter: Filtrer
       score: Noter
@@ -361,16 +350,7 @@ scene:
     kube-proxy: kube-proxy
     kube-apiserver: serveur d’API
     etcd: etcd
-  # Only copies of the node scenes of 9b7368f use these.
-  night:
-    silent: « {node} se tait »
-    crosses-out: « Je raye {pod} »
-    no-way: « On évite {pod} »
-    gives-up: « Adieu, {pod} »
-    counts: '« {wanted} − {left} = {missing} : pod {next} »'
-    places: « {next} sur {node} »
   watch:
-    objects: '{count, number} objets'
     watchers: '{count, plural, one {Un client} other {# clients}}'
     controller: contrôleur {name}
     parts: '{first} · {last}'
@@ -453,7 +433,7 @@ scene:
       objects: '{count, number} objet{count, plural, one {} other {s}}'
       counted: 'Le contrôleur a compté {current, plural, one {# pod} other {# pods}} sur {desired} : il {action}.'
       surplus: 'Le contrôleur a compté {current, plural, one {# pod} other {# pods}} au lieu de {desired} : il {action}.'
-      named: '{capitalized, select, other {}}{position, select, plain {} other {{position, select, first {L} other {l}}{count, plural, one {{isVowel, select, true {’} other {e }}} other {es }}}}{objects}'
+      named: '{capitalized, select, other {}}{position, select, first {L} other {l}}{count, plural, one {{isVowel, select, true {’} other {e }}} other {es }}{objects}'
       recovered: '{object} {count, plural, one {est passé} other {sont passés}} de {before} à Running.'
       acted: '{writer} {action}.'
       started: 'a créé {pods}{status, select, none {} Completed {, qui {count, plural, one {a} other {ont}} terminé} other {, qui {count, plural, one {est} other {sont}} {isNoun, select, true {en } other {}}{status}{node, select, none {} other { sur {node}}}}}'
@@ -483,16 +463,6 @@ scene:
     skipped: 'Non affichées : les autres ressources et les révisions de routine dans etcd.'
     resumed: '{subject} {count, plural, one {reprend} other {reprennent}} à {versions, plural, one {la resourceVersion {resourceVersion}} other {leur dernière resourceVersion}}. {hasEvents, select, true {Le watch cache rejoue les événements manqués, dans l’ordre.} other {Aucun événement manqué ne correspond.}}'
     simplified: 'Omis : les champs mineurs, et les écritures des contrôleurs ailleurs. +N compte les autres MODIFIED.'
-    # For copies of a released watch script.
-    times: '{type}{count, plural, one {} =2 { deux fois} other { # fois}}'
-    repeated-change: 'encore {count, plural, one {une} =2 {deux} other {#}} fois : {change}'
-    no-change: 'Rien ne change : ni révision ni événement'
-    error: kubectl signale une erreur
-    repeats: 'Cela se répète {count, plural, one {une} =2 {deux} other {#}} fois.'
-    counted: '{subject} {count, plural, one {reçoit} other {reçoivent}} {counts}{hasOthers, select, true {, pour {object}} other {}}.'
-    on-node: '{program} de {node}'
-    removed: '{path} retiré'
-    change: '{outcome, select, created {crée {object}} deleted {supprime {object}} terminating {supprime {object}} held {supprime {object}} finalized {retire le dernier finalizer} ready {{object} : Ready} status {{object} · status} other {{object}}}'
   timeline:
     listed: listé
     empty-list: rien

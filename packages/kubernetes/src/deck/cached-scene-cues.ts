@@ -15,8 +15,6 @@ const SOURCES = [
   'packages/live/src/recording',
   'packages/cluster/src',
   ...LOCALE_FOLDERS,
-  'packages/kubernetes/src/compat',
-  'packages/scenes/src/compat',
   ...(content.sceneInputs ?? []),
   'package.json',
   'package-lock.json',

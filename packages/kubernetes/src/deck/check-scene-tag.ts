@@ -48,15 +48,14 @@ async function checkRequest(
   try {
     // The same request as Slidev's plugin makes, so that both share the cache.
     const published = input && JSON.stringify(stripSceneInput(name, JSON.parse(input)))
-    const { data, notice } = (await loadScene({ name, language: language.slice(0, 2), input: published })).value
+    const { value: data } = await loadScene({ name, language: language.slice(0, 2), input: published })
     if ('problem' in data) return [{ code: 'invalid-prop', message: data.problem }]
 
-    const warnings = listSceneWarnings({
+    return listSceneWarnings({
       warnings: [...fileWarnings, ...(data.warnings ?? [])],
       stepCount: data.steps.length,
       captions,
     })
-    return notice ? [{ code: 'invalid-prop', message: notice }, ...warnings] : warnings
   } catch (error) {
     return [{ code: 'invalid-prop', message: error instanceof Error ? error.message : String(error) }]
   }

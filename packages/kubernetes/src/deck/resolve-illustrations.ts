@@ -6,26 +6,23 @@ import type { DeckEntry, Json, SlideConfig } from '#compiler/config'
 import type { Exercise } from '#compiler/exercises'
 import type { ResolvedSlide } from './input-files/resolve-input-files.ts'
 import type { InputProblem } from './list-scene-warnings.ts'
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { readFileSync } from 'node:fs'
 import { closestMatch } from 'leven'
 import { UserError } from '#base/errors'
 import { projectRoot } from '#base/paths'
 import { isYamlError } from '#base/yaml'
-import { DIAGRAM_FOLDERS, findComponentFile, findNamedDiagram, showsStepCaptions } from '#cli/project'
+import { findComponentFile, findNamedDiagram, listDiagramFiles, showsStepCaptions } from '#cli/project'
 import { findTalkCaptions } from '#cli/sources'
 import { languages, resolveLanguage } from '#client/messages'
 import { parseDrawing } from '#client/pictures'
 import { ArticleError, findSecrets, SCENE_BLOCK, SECRET_WARNING } from '#compiler'
-import { listNodeNotices, stripSceneInput } from '#components/input'
+import { stripSceneInput } from '#components/input'
 import { isSceneTag, withCaptionsProp, withTagScene } from '#components/tags'
 import content from '#extension/content'
 import { resolveSceneBlock } from '#live/resolve-block'
 import { isCaptionedExample, limitToOwnPart } from '#scenes/slide'
 import { load } from '../../../../bin/load.js'
-import { getReplacedCaptions } from '../compat/talk/captions.ts'
-import { listFormerCues } from '../compat/talk/restore-former-slides.ts'
-import { getShadowedSceneWarning, listSceneNames } from '../scene-files/find-scene-files.ts'
+import { listSceneNames } from '../scene-files/find-scene-files.ts'
 import { SNIPPET_READER_FILE, STORY_PLACEMENT } from '../talk-paths.ts'
 import { readBuiltInExercises } from '../vite/exercises.ts'
 import { stripSceneProps, toJsonAttribute } from '../vite/strip-scene-props.ts'
@@ -36,7 +33,6 @@ import { embedRecording } from './embed-recording.ts'
 import { findFieldLine, listYamlFields } from './field-lines.ts'
 import { resolveSlideFiles } from './input-files/resolve-input-files.ts'
 import { listSceneWarnings } from './list-scene-warnings.ts'
-import { upgradeSlideConfig } from './upgrade-slide-config.ts'
 
 /** Turns the illustrations of an article's directives and of its deck config into slide markup. */
 export async function resolveIllustrations(context: IllustrationContext): Promise<ResolvedIllustrations> {
@@ -53,7 +49,6 @@ export async function resolveIllustrations(context: IllustrationContext): Promis
   return {
     illustrations: new Map([...own.illustrations, ...configured.illustrations]),
     comments: configured.comments,
-    notices: configured.notices,
     problems: [...own.problems, ...configured.problems],
     failures: [...(own.failures ?? []), ...(configured.failures ?? [])],
     warnings: [...(own.warnings ?? []), ...(configured.warnings ?? [])],
@@ -77,25 +72,18 @@ export async function resolveConfigIllustrations(
   const problems: string[] = []
   const failures: IllustrationFailure[] = []
   const warnings: Problem[] = []
-  const diagrams = new Set(DIAGRAM_FOLDERS.flatMap(folder => [...listFileStems(join(root, folder))]))
+  const diagrams = new Set(listDiagramFiles().map(file => file.split('.')[0]))
   const comments = new Map<string, string[]>()
   const language = deckConfig.language as Language
   const deck = [
     ...Object.values(deckConfig.slides ?? {}).map(withTagScene),
     ...directiveRequests.map(({ config }) => config),
   ]
-  const notices = deck.some(isNodeQuestion) ? await checkNodes() : []
+  if (deck.some(isNodeQuestion)) await assertValidNodes()
   for (const [key, planned] of Object.entries(deckConfig.slides ?? {})) {
     const files = await resolveSlideFiles(withCaptionsProp(planned), findText)
-    const requested = files.slide
+    const slide = limitToOwnPart(files.slide, deck)
     const findLine = async (message: string) => findFieldLine(await listConfigFields(deckConfig, key), message)
-    const { slide, notice } = await upgradeSlideConfig(limitToOwnPart(requested, deck)).catch(() => ({
-      slide: requested,
-      notice: undefined,
-    }))
-    if (notice) problems.push(`deck.config.ts: ${key}: ${notice}`)
-    const shadowed = slide.scene && getShadowedSceneWarning(slide.scene, root)
-    if (shadowed) problems.push(`deck.config.ts: ${key}: ${shadowed}`)
     const missing =
       slide.diagram !== undefined && !diagrams.has(slide.diagram)
         ? `diagram ${slide.diagram}`
@@ -109,7 +97,7 @@ export async function resolveConfigIllustrations(
     try {
       if (files.problem) throw new UserError(files.problem)
       const illustration = await createIllustration(slide, language)
-      if (illustration) illustrations.set(key, { ...illustration, defaultCues: listFormerCues(key, slide, language) })
+      if (illustration) illustrations.set(key, illustration)
       for (const { severity = 'warning', code, message } of [
         ...(await checkScene(slide, language, files)),
         ...findPublishedKey(illustration),
@@ -154,7 +142,6 @@ export async function resolveConfigIllustrations(
     problems: [...problems, ...failures.map(({ message }) => message)],
     failures,
     warnings,
-    notices,
   }
 }
 
@@ -175,7 +162,6 @@ export async function resolveArticleIllustrations(
   context: { planned?: readonly SlideConfig[]; findText?: TextLookup; site?: string } = {},
 ): Promise<ResolvedIllustrations> {
   const illustrations = new Map<string, Illustration>()
-  const problems: string[] = []
   const failures: string[] = []
   const warnings: Problem[] = []
   const scenes = [...listSceneNames(), 'cluster-story']
@@ -206,16 +192,12 @@ export async function resolveArticleIllustrations(
       )
       continue
     }
-    const shadowed = getShadowedSceneWarning(config.scene!)
-    if (shadowed) problems.push(`${article}:${line}: slide: ${shadowed}`)
     const fields = inputSource ? listYamlFields(inputSource.text, '', line + inputSource.lineOffset) : []
     const findLine = (message: string) => findFieldLine(fields, message) ?? line
     const files = await resolveSlideFiles(withCaptionsProp(config), context.findText)
     try {
       if (files.problem) throw new UserError(files.problem)
-      const requested = limitToOwnPart(files.slide, deck)
-      const { slide, notice } = await upgradeSlideConfig(embedRecording(requested, context.findText))
-      if (notice) problems.push(`${article}:${line}: slide: ${notice}`)
+      const slide = embedRecording(limitToOwnPart(files.slide, deck), context.findText)
       const sceneLanguage = languages.find(known => known === language.slice(0, 2)) ?? 'en'
       const illustration = await createIllustration(slide, sceneLanguage)
       if (illustration) illustrations.set(key, illustration)
@@ -244,7 +226,7 @@ export async function resolveArticleIllustrations(
   if (errors[0]) throw Object.assign(errors[0], { others: errors.slice(1) })
   return {
     illustrations,
-    problems: [...problems, ...failures],
+    problems: failures,
     failures: failures.map(message => ({ message })),
     warnings,
   }
@@ -296,14 +278,10 @@ function isNodeQuestion({ component, props }: SlideConfig): boolean {
   return component === 'NodeJars' && props?.tells === 'question'
 }
 
-/**
- * Returns the notices about nodes.yaml.
- * @throws UserError for a mistake in it, which the browser that draws the nodes can't report
- */
-async function checkNodes(): Promise<string[]> {
+/** @throws UserError for a mistake in nodes.yaml, which the browser that draws the nodes can't report */
+async function assertValidNodes(): Promise<void> {
   const { readDefaultNodes } = await load<{ readDefaultNodes: () => unknown }>(SNIPPET_READER_FILE)
   readDefaultNodes()
-  return listNodeNotices(readFileSync(join(projectRoot, 'snippets/nodes.yaml'), 'utf8'))
 }
 
 function getErrorMessage(error: unknown): string {
@@ -367,7 +345,6 @@ async function createIllustration(slide: SlideConfig, language: Language): Promi
       // One more caption replaces the others in a PDF without clicks.
       captionCounts: [count, count + 1],
       limitsCaptions: true,
-      replacedCaptions: getReplacedCaptions(slide, language),
       wide: true,
       speaks: true,
     }
@@ -379,7 +356,6 @@ async function createIllustration(slide: SlideConfig, language: Language): Promi
     markup,
     captionCounts: getCaptionCounts(slide),
     limitsCaptions: showsStepCaptions(slide.component),
-    replacedCaptions: getReplacedCaptions(slide, language),
   }
 }
 
@@ -398,8 +374,4 @@ function renderComponentTag(name: string, props: Record<string, Json | undefined
       : ` :${name}='${toJsonAttribute(value)}'`,
   )
   return stripSceneProps(`<${name}${attributes.join('')} />`)
-}
-
-function listFileStems(folder: string): Set<string> {
-  return new Set(existsSync(folder) ? readdirSync(folder).map(file => file.split('.')[0]!) : [])
 }

@@ -16,31 +16,27 @@ const VIEW_CODE = [
   'packages/scenes/src/player',
 ]
 
-const DEFAULT_LOCALES = 'packages/kubernetes/src/compat/talk/locales'
-
-/** Releases up to ce69fc2 told users to add their files to top-level folders, so those are searched too. */
 const content: ExtensionContent = {
   articles: 'talk/article',
-  diagrams: ['talk/diagrams', 'diagrams'],
+  diagrams: 'talk/diagrams',
   illustrations: 'talk/components/illustrations',
   aliases: { 'podium-slides/scene': 'packages/scenes/src/frames/scene-api.ts' },
   getDeckPath: language => (language === 'en' ? 'slides.md' : `slides.${language}.md`),
   scripts: ['talk/scenes'],
   sceneInputs: ['snippets/nodes.yaml', 'snippets/web.yaml'],
   locales: 'talk/locales',
-  defaultLocales: DEFAULT_LOCALES,
   glossary: 'talk/locales/glossary.yaml',
   pageData: ['talk/locales/glossary.yaml', 'talk/tasks.yaml'],
-  texts: [...SCENE_CODE, ...VIEW_CODE, DEFAULT_LOCALES, 'talk', 'snippets'],
+  texts: [...SCENE_CODE, ...VIEW_CODE, 'talk', 'snippets'],
   sources: [
     'deck.config.ts',
     'snippets',
     'talk/components/illustrations',
-    ...['diagrams', 'locales', 'scenes'].flatMap(name => [`talk/${name}`, name]),
+    'talk/diagrams',
+    'talk/locales',
+    'talk/scenes',
     ...SCENE_CODE,
-    'packages/kubernetes/src/compat',
     'packages/kubernetes/src/deck/input-files',
-    'packages/scenes/src/compat',
     'packages/cluster/src',
   ],
 }

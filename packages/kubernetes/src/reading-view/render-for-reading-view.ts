@@ -23,7 +23,6 @@ import { load } from '../../../../bin/load.js'
 import { embedRecording } from '../deck/embed-recording.ts'
 import { resolveSlideFiles } from '../deck/input-files/resolve-input-files.ts'
 import { resolveSceneFile } from '../scene-files/find-scene-files.ts'
-import { rewriteReleasedImports } from '../scene-files/rewrite-imports.ts'
 import { ILLUSTRATIONS_FILE } from '../talk-paths.ts'
 import { readBuiltInExercises } from '../vite/exercises.ts'
 import { simulateStory } from '../vite/simulate-scene.ts'
@@ -44,12 +43,12 @@ export interface StaticIllustrations {
 
 export async function loadDefinition(component: string): Promise<IllustrationDefinition | undefined> {
   const file = findIllustrationFile(component)
-  return file ? (await load<{ default: IllustrationDefinition }>(rewriteReleasedImports(file))).default : undefined
+  return file ? (await load<{ default: IllustrationDefinition }>(file)).default : undefined
 }
 
 /** An illustration without captions gets those that it has in the talk. */
 export async function loadIllustrations(): Promise<StaticIllustrations> {
-  const file = rewriteReleasedImports(resolveProjectPath(ILLUSTRATIONS_FILE))
+  const file = resolveProjectPath(ILLUSTRATIONS_FILE)
   const { render, renderCover } = (await load<{ default: StaticIllustrations }>(file)).default
   return {
     renderCover,

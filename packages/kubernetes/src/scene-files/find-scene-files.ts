@@ -1,9 +1,8 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { hashFiles, listFilesRecursively } from '#base/cache'
-import { projectRoot, resolveProjectPath, workingDirectory } from '#base/paths'
+import { resolveProjectPath, workingDirectory } from '#base/paths'
 import { SCENE_FOLDERS } from '../talk-paths.ts'
-import { rewriteReleasedImports } from './rewrite-imports.ts'
 
 const RE_DEFAULT_EXPORT = /^\s*export (?:default\b|\{[^}]*\bdefault\s*[,}])/m
 
@@ -29,7 +28,7 @@ export function hashProjectScene(name: string): string | undefined {
   return findProjectScene(name) && hashFiles(listFilesRecursively([PROJECT_FOLDER]))
 }
 
-/** Lists the scenes of the components, of the talk, of the user's project, and of `scenes/` in a clone. */
+/** Lists the scenes of the components, of the talk and of the user's project. */
 export function listSceneNames(): string[] {
   const folders = SCENE_FOLDERS.map(resolveProjectPath)
   const files = [
@@ -40,26 +39,18 @@ export function listSceneNames(): string[] {
   return [...new Set(scenes.map(file => basename(file, '.ts')))].sort()
 }
 
-/** Lists a scene's files by precedence, relative to `root`. A helper module of the same name doesn't hide a scene. */
-function listCandidateFiles(name: string, root = projectRoot): string[] {
-  const files = SCENE_FOLDERS.map(folder => `${folder}/${name}.ts`).filter(file => existsSync(join(root, file)))
-  const scenes = files.filter(file => hasDefaultExport(join(root, file)))
+/** Finds the script of a component's or the talk's scene. A helper module of the same name doesn't hide it. */
+function findPodiumScene(name: string): string | undefined {
+  const files = SCENE_FOLDERS.map(folder => resolveProjectPath(`${folder}/${name}.ts`)).filter(existsSync)
 
   // The pattern misses other forms, such as an export in the middle of a line.
-  return scenes.length > 0 ? scenes : files
+  return files.find(hasDefaultExport) ?? files[0]
 }
 
 /** Whether a name runs one of Podium's scenes, and none of the user's code. */
 export function isPodiumScene(name: string): boolean {
-  const [file] = isSceneName(name) && !findProjectScene(name) ? listCandidateFiles(name) : []
-  return file !== undefined && !file.startsWith('scenes/') && hasDefaultExport(resolveProjectPath(file))
-}
-
-/** Returns a warning if a scene in `scenes/` is ignored because Podium or the talk has one of the same name. */
-export function getShadowedSceneWarning(name: string, root = projectRoot): string | undefined {
-  const [used, ...others] = listCandidateFiles(name, root)
-  const ignored = others.find(file => file.startsWith('scenes/'))
-  return ignored && `${ignored} is ignored because ${used} has the same name. Rename your scene to use it`
+  const file = isSceneName(name) && !findProjectScene(name) ? findPodiumScene(name) : undefined
+  return file !== undefined && hasDefaultExport(file)
 }
 
 /** The scene that plays recordings is next to the code that reads them. */
@@ -70,9 +61,8 @@ const BUILTIN_SCENES: Record<string, string> = {
 /** Returns an importable path for a scene, or undefined if there is none. The project's own scene comes first. */
 export function resolveSceneFile(name: string): string | undefined {
   const own = findProjectScene(name)
-  if (own) return rewriteReleasedImports(own)
+  if (own) return own
   if (!isSceneName(name)) return undefined
 
-  const file = Object.hasOwn(BUILTIN_SCENES, name) ? BUILTIN_SCENES[name] : listCandidateFiles(name)[0]
-  return file && rewriteReleasedImports(resolveProjectPath(file))
+  return Object.hasOwn(BUILTIN_SCENES, name) ? resolveProjectPath(BUILTIN_SCENES[name]!) : findPodiumScene(name)
 }

@@ -1,8 +1,7 @@
 import type { Language } from '#client/translate'
 import type { Scene } from '#scenes/input'
-import { hashWording, readDefaultCues, readMessages, readPresenter } from '#client/catalogs'
+import { readMessages, readPresenter } from '#client/catalogs'
 import { createTranslator } from '#client/translate'
-import { restoreRewordedSteps } from '#components/input'
 import { SceneInputError } from '#scenes/input'
 import { getScenesToPlay } from '#scenes/slide'
 import { load } from '../../../../bin/load.js'
@@ -28,7 +27,7 @@ export interface SceneSummary {
   captionKeys: string[]
   /** The presenter's cue for each frame, or an empty string. The last one includes what the scene simplifies. */
   cues: string[]
-  /** The same without Podium's own cues, which a script replaces. */
+  /** Only what the scene simplifies, because a script replaces the cues. */
   cuesWithScript: string[]
   /** From the script, as `path: message`. */
   warnings: string[]
@@ -39,7 +38,6 @@ export interface SceneSummary {
 /** Takes the same parameters as `getSceneCaptions`. */
 export async function summarizeScene(name: string, input: unknown, language: Language): Promise<SceneSummary> {
   const lines = readPresenter(language)
-  const defaultCues = readDefaultCues()
   // A cue gets its caption's parameters, which can be messages too.
   const translate = createTranslator(language, { ...readMessages(language), ...lines })
   const translateScene = createTranslator(language, readMessages(language))
@@ -48,18 +46,17 @@ export async function summarizeScene(name: string, input: unknown, language: Lan
     const { frames, problem } = (await simulateChapter(scene.name, input)).value.chapter
     if (problem !== undefined) throw new SceneInputError(problem)
 
-    for (const { caption, simplified, chart, warnings = [] } of restoreRewordedSteps(frames, translateScene)) {
+    for (const { caption, simplified, chart, warnings = [] } of frames) {
       const step = caption.key.split('.').at(-1)!
       const key = `${scene.name}.${step}`
       const wording = lines[scene.name]?.[step]
       const cue = wording === undefined ? '' : translate({ key, params: caption.params ?? {} })
-      const ownCue = defaultCues.get(key)?.includes(hashWording(wording ?? '')) ? '' : cue
       const remark = simplified ? translateScene(simplified) : ''
 
       summary.captions.push(translateScene(caption))
       summary.captionKeys.push(caption.key)
       summary.cues.push([cue, remark].filter(Boolean).join('\n\n'))
-      summary.cuesWithScript.push(`${ownCue}\n\n${remark}`.trimEnd())
+      summary.cuesWithScript.push(`\n\n${remark}`.trimEnd())
       summary.warnings.push(...warnings)
       if (chart?.type === 'scheduling') summary.chosenNode ??= chart.chosen
     }
@@ -67,7 +64,7 @@ export async function summarizeScene(name: string, input: unknown, language: Lan
   return summary
 }
 
-/** Like a deck config, it loads with any version of Node, with a global installation, and again after each edit. */
+/** Like a deck config, it loads with a global installation, and again after each edit. */
 async function importProjectScene(file: string): Promise<{ default?: Scene }> {
   const { createJiti } = await import('jiti')
   const virtualModules = { 'podium-slides/scene': await import('#scene') }

@@ -24,11 +24,11 @@ function findBuiltInIds(deck: string, { config }: SiteDeck): string[] {
 
 /** Exercises without a group are listed under the article's title. */
 export async function describePlayground(deck: SiteDeck): Promise<DeckPlayground> {
-  const { entry, article, path, hiddenParts, citedArticle, language, title, lesson } = deck
+  const { entry, article, path, citedArticle, language, title, lesson } = deck
   const source = deck.text ?? (await readFile(entry, 'utf8'))
-  const written = article === undefined ? [] : await readPublicExercises({ article, path, hiddenParts })
+  const written = article === undefined ? [] : await readPublicExercises(article, path)
   // An outline's reading view shows the article that it cites, and offers that one's exercises.
-  const cited = citedArticle ? await readPublicExercises(citedArticle) : []
+  const cited = citedArticle ? await readPublicExercises(citedArticle.article, citedArticle.path) : []
   const exercises = [...written, ...cited.filter(({ id }) => !written.some(own => own.id === id))]
   const isNeeded = exercises.length > 0 || usesCluster(source)
   return {

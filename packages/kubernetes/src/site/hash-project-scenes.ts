@@ -1,7 +1,6 @@
 import { hashFiles } from '#base/cache'
 import { evaluateModules } from '#cli/evaluate'
 import { findProjectScene, listSceneNames } from '../scene-files/find-scene-files.ts'
-import { rewriteReleasedImports } from '../scene-files/rewrite-imports.ts'
 
 /** Loads a scene without simulating it. If a deck shows a broken one, its build reports the error. */
 async function listImportedFiles(file: string): Promise<string[]> {
@@ -12,6 +11,6 @@ async function listImportedFiles(file: string): Promise<string[]> {
 /** Hashes all scenes of the user's project with their imports. A reading view can show one that no slide names. */
 export async function hashProjectScenes(): Promise<string> {
   const scenes = listSceneNames().flatMap(name => findProjectScene(name) ?? [])
-  const imported = await Promise.all(scenes.map(rewriteReleasedImports).map(listImportedFiles))
+  const imported = await Promise.all(scenes.map(listImportedFiles))
   return hashFiles([...scenes, ...imported.flat()])
 }

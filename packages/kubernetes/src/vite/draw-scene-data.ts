@@ -6,15 +6,9 @@ import { languages } from '#client/messages'
 import { createTranslator } from '#client/translate'
 import { drawStory } from '#components/draw'
 
-export interface DrawnScene {
-  data: SceneData
-  /** A warning for the author. */
-  notice?: string
-}
-
 /** Draws a sequence of scenes for a slide. */
-export async function drawSceneData(story: readonly Chapter[], { name, language }: SceneRequest): Promise<DrawnScene> {
+export async function drawSceneData(story: readonly Chapter[], { name, language }: SceneRequest): Promise<SceneData> {
   const supportedLanguage = languages.find(item => item === language) ?? 'en'
   const translate = createTranslator(supportedLanguage, readMessages(supportedLanguage))
-  return { data: await drawStory(story, name, translate), notice: story.find(({ notice }) => notice)?.notice }
+  return drawStory(story, name, translate)
 }

@@ -1,7 +1,7 @@
 import type { Plugin } from 'vite'
 import { normalizePath } from 'vite'
 import { resolveProjectPath } from '#base/paths'
-import { completeIllustration, getIllustrationName, RE_DEFINITION } from '#cli/project'
+import { getIllustrationName, RE_DEFINITION } from '#cli/project'
 
 const TAG_FACTORY = normalizePath(resolveProjectPath('packages/scenes/src/illustration/create-illustration-tag.ts'))
 
@@ -12,8 +12,7 @@ export function createIllustrationTagsPlugin(): Plugin {
     enforce: 'pre',
     transform: {
       filter: { id: /\/illustrations\/[^/]+\.ts$/ },
-      handler(source, id) {
-        const code = completeIllustration(id, source)
+      handler(code, id) {
         if (!RE_DEFINITION.test(code)) return undefined
 
         const factoryImport = `import { createIllustrationTag } from ${JSON.stringify(TAG_FACTORY)};`

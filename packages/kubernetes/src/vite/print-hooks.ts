@@ -27,7 +27,7 @@ export async function loadScenes(markup: string, language?: string): Promise<Pri
   const scenes: PrintDeck['scenes'] = []
   for (const { name, input = '', language: tag } of findSceneRequests(markup, language)) {
     // The same request as Slidev's plugin makes, so that both share the cache.
-    const { data } = (await loadScene({ name, language: tag.slice(0, 2), input })).value
+    const { value: data } = await loadScene({ name, language: tag.slice(0, 2), input })
     scenes.push({ name, input: input ? JSON.parse(input) : undefined, data })
   }
   return scenes

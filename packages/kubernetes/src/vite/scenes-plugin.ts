@@ -53,7 +53,7 @@ export function createScenesPlugin(): Plugin {
         if (!request || (isBlockName(request.name) && !request.input)) return ''
         const { value, dependencies } = await loadScene(request)
         dependencies.forEach(file => this.addWatchFile(file))
-        return { code: await generateSceneModule(value.data, request), map: null }
+        return { code: await generateSceneModule(value, request), map: null }
       },
     },
   }

@@ -8,7 +8,6 @@ import { evaluateModules } from '#cli/evaluate'
 import { isBlockName, loadBlockFrames } from '#live/load-block'
 import { getScenesToPlay, omitSinglePart } from '#scenes/slide'
 import { resolveSceneFile } from '../scene-files/find-scene-files.ts'
-import { addOriginalFiles } from '../scene-files/rewrite-imports.ts'
 import { SCENE_FOLDERS } from '../talk-paths.ts'
 
 const PLAYER_FILE = resolveProjectPath('packages/scenes/src/frames/play-chapter.ts')
@@ -26,11 +25,10 @@ interface PlayerModule {
 export async function simulateChapter(name: string, input?: unknown): Promise<Evaluated<PlayedChapter>> {
   const file = resolveSceneFile(name)
   const result = file && (await simulateSceneFile(file, omitSinglePart(name, input)))
-  if (result && result.value.chapter.name === name)
-    return { value: result.value, dependencies: addOriginalFiles(result.dependencies) }
+  if (result && result.value.chapter.name === name) return result
 
   const chapter = { name, frames: [], isOwn: false, problem: `${SCENE_FOLDERS[0]}/${name}.ts?` }
-  return { value: { chapter }, dependencies: addOriginalFiles(file ? [file] : []) }
+  return { value: { chapter }, dependencies: file ? [file] : [] }
 }
 
 function simulateSceneFile(file: string, input: unknown): Promise<Evaluated<PlayedChapter>> {

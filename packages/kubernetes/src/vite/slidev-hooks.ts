@@ -5,7 +5,6 @@ import type { SessionMessage } from '#live/protocol'
 import process from 'node:process'
 import { applySessionMessage, createSessionState, toSessionMessages } from '#live/protocol'
 import { createBundleClusterHostPlugin } from './bundle-cluster-host.ts'
-import { warnAboutDeprecatedComponents } from './deprecated-components.ts'
 import { createExercisesPlugin } from './exercises.ts'
 import { createIllustrationTagsPlugin } from './illustration-tags-plugin.ts'
 import { createInputFilesPlugin } from './input-files-plugin.ts'
@@ -24,7 +23,7 @@ const RE_LIVE_CLUSTER_MODULE =
 
 export const markdownTransformers: MarkdownTransformer[] = [transformSceneTags]
 
-export const scriptGenerators: SlideScriptGenerator[] = [importScenes, warnAboutDeprecatedComponents]
+export const scriptGenerators: SlideScriptGenerator[] = [importScenes]
 
 export function createVitePlugins(options: ResolvedSlidevOptions): PluginOption[] {
   const getIncludedScenes = () => findLiveSceneNames(options.data.slides)

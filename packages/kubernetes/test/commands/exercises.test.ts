@@ -43,7 +43,7 @@ it('publishes no exercise that is hidden or only for the presenter', async () =>
       .flat()
       .join('\n\n'),
   )
-  const tasks = await readPublicExercises({ article: join(folder, 'my.md') })
+  const tasks = await readPublicExercises(join(folder, 'my.md'))
   await rm(folder, { recursive: true })
   expect(tasks.map(({ goal }) => goal)).toEqual(['Shown'])
 })

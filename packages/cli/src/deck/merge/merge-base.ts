@@ -3,11 +3,11 @@
  *
  * They are the entries of the checksum block. A slide is `ID:PARTS:TEXT`, the checksums of its route alias, of each
  * part's name and value, and of its whole text. A hidden line is `hidden:CHECKSUM`, and a section of the article is
- * `source:HEADING:TEXT`. Release 0.11.0 wrote one comment in the headmatter instead: `# Parts: SLIDE,SLIDE;HIDDEN.`
- * Users store both formats, so every later version must read them.
+ * `source:HEADING:TEXT`. Users store this format, so every later version must read it.
  */
 import type { SplitSlide } from './slide-parts.ts'
 import { isDeepStrictEqual } from 'node:util'
+import { readPartsLine } from '../../migrations/parts-line.ts'
 import { addChecksumBlock, hashValue, readChecksumBlock } from '../../slidev/checksum-block.ts'
 import { splitRawSlides } from './slide-parts.ts'
 
@@ -33,7 +33,6 @@ const HIDDEN_LABEL = 'hidden'
 const SECTION_LABEL = 'source'
 /** Two spaces after text are a line break in Markdown, so they count. */
 const RE_IGNORED_SPACE = /^[ \t]+$|(?<=\S)[ \t]$/gm
-const RE_PARTS_LINE = /^[ \t]*# Parts: ([\w+/,]+);([\w+/]*)\.[ \t]*\r?\n/m
 
 export function hashName(name: string): string {
   return hashValue(name).slice(0, NAME_LENGTH)
@@ -82,20 +81,6 @@ function parseEntries(entries: string[]): MergeBase {
     if (text) base.texts.set(id, text)
   }
   return { ...base, sections }
-}
-
-function readPartsLine(deck: string): string[] | undefined {
-  const [, slides, hidden = ''] = RE_PARTS_LINE.exec(deck) ?? []
-  if (!slides) return undefined
-
-  return [
-    ...slides.split(',').map(slide => `${slide.slice(0, VALUE_LENGTH)}:${slide.slice(VALUE_LENGTH)}`),
-    ...splitEvery(hidden, VALUE_LENGTH).map(checksum => `${HIDDEN_LABEL}:${checksum}`),
-  ]
-}
-
-export function removePartsLine(deck: string): string {
-  return deck.replace(RE_PARTS_LINE, '')
 }
 
 /** Returns undefined if the checksums are missing or damaged, as they are in a deck from before 0.11.0. */

@@ -7,9 +7,8 @@ import type { SplitSlide } from './slide-parts.ts'
 import { ArticleError } from '#compiler'
 import { normalizeDeck } from '../../slidev/checksum-block.ts'
 import { applyHiding } from './apply-hiding.ts'
-import { describeFormerCaptions } from './describe-former-captions.ts'
 import { findDamage } from './find-damage.ts'
-import { hideSplitSlide } from './hide-split-slide.ts'
+import { hideSplitSlide } from '../../migrations/hide-split-slide.ts'
 import { matchSlides } from './match-slides.ts'
 import { addMergeBase, getSlideId, hashParts, hashSlides, readMergeBase } from './merge-base.ts'
 import { mergeSlide, resetSlide } from './merge-slide.ts'
@@ -29,13 +28,14 @@ export interface MergedDeck {
   text: string
   /** `file:line: message`, for each slide that both files changed, or that keeps its edits despite hiding. */
   notices: string[]
-  /** The same, for each slide that lost an edit to hiding, has words of a new comment, or has another picture's captions. */
+  /** The same, for each slide that lost an edit to hiding, has words of a new comment, or has a new picture. */
   warnings: string[]
 }
 
 const HIDING_REASON = 'because it could show text that the article now hides. Your version is in the backup'
 const KEPT_DESPITE_HIDING =
   "keeps your edits, because they share no private word with its section's new hidden text. Check that they don't reveal it"
+const NEW_PICTURE = 'has a new picture, and keeps your captions and notes. Check that they fit its steps'
 const MALFORMED_SLIDE =
   "the article's changes can't be merged. Fix this slide's front matter, and close its code blocks and comments"
 
@@ -83,6 +83,19 @@ function findMalformedSlide(
 function describeSharedWords(shared: SharedWord[]): string {
   const words = [...new Set(shared.map(({ word }) => `"${word}"`))].join(', ')
   return `keeps your edits, which share ${words} with a new comment in the article. If that is private, remove it from this slide`
+}
+
+function listWarnings({
+  sharedWords,
+  hasNewPicture,
+  hasLostEdits,
+  merged,
+}: SlideOutcome & { sharedWords?: SharedWord[] }): string[] {
+  const warnings: string[] = []
+  if (sharedWords?.length) warnings.push(describeSharedWords(sharedWords))
+  if (hasLostEdits) warnings.push(`${merged ? "now has the article's version" : 'is removed'}, ${HIDING_REASON}`)
+  if (hasNewPicture) warnings.push(NEW_PICTURE)
+  return warnings
 }
 
 export function hasLostEdits({ warnings }: MergedDeck): boolean {
@@ -136,11 +149,7 @@ export function mergeDecks(saved: string, generated: GeneratedDeck, file: string
     ...(slide.conflict ? [describe(slide, `${slide.conflict}, or run "npm run deck" to replace all edits`)] : []),
     ...(slide.sharedWords?.length === 0 ? [describe(slide, KEPT_DESPITE_HIDING)] : []),
   ])
-  const mismatches = ordered.flatMap(slide => {
-    const message = describeFormerCaptions(slide.merged!)
-    return message ? describe(slide, message) : []
-  })
-  if (text === addMergeBase(joinDeck(edited), base)) return { text: saved, notices, warnings: mismatches }
+  if (text === addMergeBase(joinDeck(edited), base)) return { text: saved, notices, warnings: [] }
 
   const malformed = findMalformedSlide(ordered, reread)
   if (malformed)
@@ -151,15 +160,11 @@ export function mergeDecks(saved: string, generated: GeneratedDeck, file: string
       'deck-edited',
     )
 
-  const warnings = outcomes.flatMap(slide => {
-    if (slide.sharedWords?.length) return describe(slide, describeSharedWords(slide.sharedWords))
-    if (!slide.hasLostEdits) return []
-    return describe(slide, `${slide.merged ? "now has the article's version" : 'is removed'}, ${HIDING_REASON}`)
-  })
+  const warnings = outcomes.flatMap(slide => listWarnings(slide).map(message => describe(slide, message)))
 
   return {
     text: saved.includes('\r\n') ? text.replaceAll('\n', '\r\n') : text,
     notices,
-    warnings: [...warnings, ...mismatches],
+    warnings,
   }
 }

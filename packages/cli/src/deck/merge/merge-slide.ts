@@ -1,7 +1,7 @@
 import type { SlideVersions } from './match-slides.ts'
 import type { PartChecksums } from './merge-base.ts'
 import type { SplitSlide } from './slide-parts.ts'
-import { listPinnedParts } from './list-pinned-parts.ts'
+import { isWrittenForOldPicture, listPinnedParts } from './compare-pictures.ts'
 import { hashName, hashParts, isSlideUnchanged, markFormerSlide, matchesBase } from './merge-base.ts'
 import { BODY, COMMENT, listDifferentParts, NOTE, takeParts } from './slide-parts.ts'
 
@@ -13,6 +13,8 @@ export interface SlideOutcome {
   conflict?: string
   /** Hiding has replaced or removed an edit. */
   hasLostEdits?: boolean
+  /** It keeps captions or notes that were written for another picture. */
+  hasNewPicture?: boolean
 }
 
 /** A slide keeps its URL, and stays hidden if it was hidden by hand. */
@@ -40,6 +42,7 @@ function mergeParts(edited: SplitSlide, generated: SplitSlide, base: PartChecksu
   return {
     merged: isUnedited ? generated : takeParts(edited, generated, unedited),
     nextBase,
+    hasNewPicture: isWrittenForOldPicture(edited, generated, base),
     conflict:
       names &&
       `keeps your version of ${names}, which the article changed too. To take the article's, undo your edit and save the article`,

@@ -12,6 +12,7 @@ import { findSecrets, SECRET_WARNING } from '#compiler'
 import extension from '#extension'
 import { findIllustrationFile } from '../../illustration-files.ts'
 import { formatProblem } from '../../log/format-problems.ts'
+import { findRedrawnTag } from '../../migrations/replace-redrawn-pictures.ts'
 import { getComponentName, toPascalCase } from '../../slidev/component-names.ts'
 import { findDrawingFiles } from '../../slidev/drawing-imports.ts'
 import { parseDeck } from '../../slidev/parse-deck.ts'
@@ -40,6 +41,8 @@ interface SlideContext extends CheckedDeck {
   hasScript: boolean
   /** The slide before its props were stripped. */
   written: string
+  /** Its route alias, or else its title. */
+  slideName?: string
 }
 
 const RE_WORD = /[\w$-]+/g
@@ -70,7 +73,8 @@ export async function checkTags(sources: ReadonlyMap<string, string>, deck: Chec
 
       const markdown = readContent(published, slide)
       const written = readContent(text, slide)
-      const found = await checkSlide(markdown, { ...deck, path, components, hasScript, written })
+      const slideName = slide.frontmatter.routeAlias ?? slide.title
+      const found = await checkSlide(markdown, { ...deck, path, components, hasScript, written, slideName })
       found.push(...findPublishedKeys(written, markdown), ...findLongCaptions(slide, lines))
       for (const { severity = 'warning', code, line, message } of found) {
         const problem = { severity, code, file, line: slide.contentStart + line, message }
@@ -116,7 +120,8 @@ async function checkSlide(markdown: string, context: SlideContext): Promise<TagP
     const file = files.get(name)
     const props = file && isPodiumComponent(name, file) ? await listProps(name, file) : undefined
     if (props) problems.push(...(await checkPropNames(tag, props)), ...(await checkPropValues(tag, context)))
-    else if (!files.has(name)) problems.push(...(await checkUnknownTag(tag, context)))
+    else if (!files.has(name))
+      problems.push(...(checkRedrawnTag(tag, context) ?? (await checkUnknownTag(tag, context))))
   }
   return problems
 }
@@ -146,6 +151,16 @@ function findClosest(name: string, candidates: string[]): string | undefined {
 async function mayWorkAsElement({ name, hasChildren }: Tag, hasScript: boolean): Promise<boolean> {
   if (name !== name.toLowerCase() || (await isIcon(name, { strict: false }))) return false
   return hasChildren || (hasScript && name.includes('-'))
+}
+
+/** Only the committed deck gets today's picture for a redrawn one. */
+function checkRedrawnTag({ source, line }: Tag, { path, entry, slideName }: SlideContext): TagProblem[] | undefined {
+  const today = path === entry ? findRedrawnTag(source) : undefined
+  if (today === undefined) return undefined
+
+  const slide = slideName ? `slide "${slideName}"` : 'this slide'
+  const fix = today ? `Check its captions and notes, then replace the tag with ${today}` : 'Remove the tag'
+  return [{ code: 'picture-changed', line, message: `the picture of ${slide} has changed. ${fix}` }]
 }
 
 async function checkUnknownTag(tag: Tag, { path, components, hasScript }: SlideContext): Promise<TagProblem[]> {

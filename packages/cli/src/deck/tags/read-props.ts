@@ -1,8 +1,8 @@
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
+import { dirname, resolve } from 'node:path'
 import { camelize } from 'vue'
 import { babelParse, parse, walk } from 'vue/compiler-sfc'
 import { hasDefinition, readViewClicks } from '../../illustration-files.ts'
-import { resolveReleasedImport } from '../../upgrade/resolve-released-import.ts'
 import { parseTags } from './parse-tags.ts'
 
 /** The parts of Babel's node for `defineProps<{ … }>()`. */
@@ -29,8 +29,8 @@ export function readProps(file: string): string[] | undefined {
   const rootPath = [...script.matchAll(RE_COMPONENT_IMPORT)].find(([, name]) => name === root?.name)?.[2]
   if (!root || !rootPath) return props
 
-  const rootFile = resolveReleasedImport(rootPath, file)
-  if (!rootFile) return undefined
+  const rootFile = resolve(dirname(file), rootPath)
+  if (!existsSync(rootFile)) return undefined
 
   const rootProps = readIllustrationProps(rootFile) ?? listDeclaredProps(readBlocks(rootFile).script) ?? []
   const taken = [...props, ...root.attributes.map(({ name }) => camelize(name))]

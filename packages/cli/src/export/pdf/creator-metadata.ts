@@ -2,8 +2,8 @@ import type { PDFDocument } from 'pdf-lib'
 import type { PdfFile } from './pdf-file.ts'
 import { Buffer } from 'node:buffer'
 import { readFile } from 'node:fs/promises'
-import { basename } from 'node:path'
 import { UserError } from '#base/errors'
+import { isChromiumProducer, isUnmarkedExport } from '../../migrations/unmarked-pdfs.ts'
 import { backUpFile, computeChecksum } from '../../safe-write/backup.ts'
 import { assertCanOverwrite } from '../../safe-write/overwrite.ts'
 import { resolveRealPath, statEntry } from '../../safe-write/real-path.ts'
@@ -14,10 +14,6 @@ import { encodeText, getDict, UnsupportedPdfError } from './pdf-file.ts'
 /** The Creator field, by which a later export recognizes the PDF as its own. */
 const PDF_CREATOR = 'Podium'
 
-/** Released handouts and notes name only the browser as their creator, so they also need their default file name. */
-const RE_RELEASED_NAME = /-(?:handout|notes)\.pdf$|^(?:handout|notes)\.[\w-]+\.pdf$/
-const RE_RELEASED_CREATOR = /^Chromium$|HeadlessChrome/
-
 /** By default pdf-lib pauses for a timer every 50 or 100 objects, and a tagged PDF has thousands. */
 const OBJECTS_PER_TICK = 5_000
 
@@ -26,8 +22,6 @@ export async function loadPdf(bytes: Uint8Array): Promise<PDFDocument> {
   return PDFDocument.load(bytes, { updateMetadata: false, parseSpeed: OBJECTS_PER_TICK })
 }
 
-/** Releases that wrote no checksum left Chromium as the producer. */
-const RE_RELEASED_PRODUCER = /^Skia\/PDF/
 /** A comment before the last `startxref` moves no object, so it can hold the checksum of all that precedes it. */
 const RE_CHECKSUM_TRAILER = /%podium:([\da-f]+)\nstartxref\s+\d+\s+%%EOF\s*$/
 const MAX_TRAILER_BYTES = 100
@@ -89,7 +83,7 @@ async function inspectPdf(path: string): Promise<{ creator?: string; isAnnotated
     const bytes = await readFile(path)
     if (hasValidChecksum(bytes)) return { creator: PDF_CREATOR }
     const pdf = await loadPdf(bytes)
-    const isEdited = !RE_RELEASED_PRODUCER.test(pdf.getProducer() ?? '')
+    const isEdited = !isChromiumProducer(pdf.getProducer())
     return { creator: pdf.getCreator(), isAnnotated: await hasUserAnnotations(pdf), isEdited }
   } catch {
     return {}
@@ -99,8 +93,7 @@ async function inspectPdf(path: string): Promise<{ creator?: string; isAnnotated
 /** Refuses to overwrite anything but a PDF that Podium exported and nobody has annotated. */
 export async function assertCanWritePdf(path: string): Promise<void> {
   const { creator = '', isAnnotated } = await inspectPdf(path)
-  const isGenerated =
-    creator === PDF_CREATOR || (RE_RELEASED_NAME.test(basename(path)) && RE_RELEASED_CREATOR.test(creator))
+  const isGenerated = creator === PDF_CREATOR || isUnmarkedExport(path, creator)
   assertCanOverwrite(path, { name: 'a PDF', isGenerated: () => isGenerated })
   if (isAnnotated) {
     throw new UserError(

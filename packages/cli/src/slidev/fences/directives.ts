@@ -11,7 +11,7 @@ export interface DiagramProps {
 /** Captures the line, so that `split` returns it. */
 const RE_COMMENT_LINE = /^([ \t]*%%(?!\{).*)$/m
 
-const RE_ID_DIRECTIVE = /^%% (?:(?:step|highlight|rows|row|left|below|reverse)[ \t]([^:]+)|symbol (\S+) \S+$)/
+const RE_ID_DIRECTIVE = /^%% (?:(?:step|highlight|rows)[ \t]([^:]+)|symbol (\S+) \S+$)/
 const RE_OPTION = /^%% (?:captions|numbered|keep direction|clicks steps|clicks (?:[\d,|* -]|all)+)$/
 const RE_STEP_CAPTION = /^[ \t]*%% step [^:\n]+:[ \t]+\S/m
 const RE_QUESTION = /^[ \t]*%% question /m

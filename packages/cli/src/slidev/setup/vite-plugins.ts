@@ -5,7 +5,6 @@ import { defineVitePluginsSetup } from '@slidev/types'
 import { normalizePath } from 'vite'
 import { projectRoot, resolveProjectPath } from '#base/paths'
 import extension from '#extension'
-import { createReleasedImportsPlugin } from '../../upgrade/released-imports-plugin.ts'
 import { createBrandingPlugin } from '../branding-plugin.ts'
 import { createClientDepsPlugin } from '../client-deps.ts'
 import { createDebounceUnocssPlugin } from '../debounce-unocss.ts'
@@ -48,8 +47,8 @@ import { createWindowSyncPlugin } from '../window-sync.ts'
 import { createYamlMessagesPlugin } from '../yaml-messages-plugin.ts'
 
 /**
- * Registers the folder of layouts, styles and global layers as a Slidev root. It can't be listed as an addon: decks
- * from earlier releases list only Podium's root, and Slidev has no portable path for an addon's addon.
+ * Registers the folder of layouts, styles and global layers as a Slidev root. It can't be listed as an addon, because
+ * Slidev has no portable path for an addon's addon.
  */
 function addClientRoot({ roots }: ResolvedSlidevOptions): void {
   // Slidev's roots have forward slashes on Windows too.
@@ -81,7 +80,6 @@ async function createPlugins(options: ResolvedSlidevOptions): Promise<PluginOpti
     createYamlMessagesPlugin(),
     createMessageCatalogsPlugin(),
     hooks?.createVitePlugins(options),
-    createReleasedImportsPlugin(),
     createDeckMessagePlugin(),
     createSourceLinesPlugin(options),
     createInvalidateSlidesPlugin(options),

@@ -1,4 +1,3 @@
-import type { CompiledSource } from '#cli/sources'
 import type { ExerciseBlock } from '#compiler'
 import type { Exercise } from '#compiler/exercises'
 import { resolve } from 'node:path'
@@ -20,12 +19,8 @@ export async function readExercises(article: string): Promise<ExerciseBlock[]> {
  * Reads the exercises that a site may publish: not those that are hidden or only for the presenter.
  * @throws {ArticleError} if the article is invalid
  */
-export async function readPublicExercises({
-  article,
-  path = resolve(article),
-  hiddenParts,
-}: Partial<CompiledSource> & { article: string }): Promise<Exercise[]> {
-  const { source } = hiddenParts ?? (await readSource(path, article))
+export async function readPublicExercises(article: string, path = resolve(article)): Promise<Exercise[]> {
+  const { source } = await readSource(path, article)
 
-  return findPublicExercises(source, { file: article, findText: createTextLookup(path), hiddenParts })
+  return findPublicExercises(source, { file: article, findText: createTextLookup(path) })
 }

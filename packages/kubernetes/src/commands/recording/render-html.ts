@@ -38,7 +38,7 @@ export async function readNarration(article: string, file: string): Promise<Reco
   const directive = requests.find(
     ({ config }) => config.scene === 'cluster-story' && (config.input as { file?: string } | undefined)?.file === file,
   )
-  // `slide: this, hide` applies to slides, so only the compiled deck tells whether the recording is shown.
+  // Only the compiled deck tells whether the recording is shown.
   const markup = '<PublicRecording />'
   const illustrations = new Map(directive && [[directive.key, { markup }]])
   const { publicBlocks, text } = compile(source, { file: article, illustrations })

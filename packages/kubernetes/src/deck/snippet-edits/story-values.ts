@@ -43,12 +43,10 @@ export const FIXED_VALUES: Record<string, FixedValues> = {
   'OrderOrGoal': { fields: ['replicas'] },
   'PodStartup': { fields: ['image'], nodes: ['node-2'] },
   'PowerCut': { fields: ['cpu'], nodes: ['node-2'] },
-  'SameDoor': { fields: ['replicas'] },
   'ServiceAddress': { fields: ['replicas', 'image'] },
   'SixPictures': { nodes: ['node-2'] },
   'Street': PLACED_PODS,
   'UsageOrRequests': { ...FULL_NODES, nodes: ['node-1', 'node-3'] },
-  'WorkerNode': { fields: ['image'], nodes: ['node-2'] },
   'WrongChain': { fields: ['replicas'] },
 
   'apply-to-ready': { fields: ['replicas'] },

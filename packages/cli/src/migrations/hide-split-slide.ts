@@ -1,20 +1,20 @@
 /** The talk has a slide that is hidden wherever its parent is, because their text was one section. */
-import type { Line } from './list-sections.ts'
-import type { SlideVersions } from './match-slides.ts'
-import legacy from '#extension/captions'
-import { hashValue } from '../../slidev/checksum-block.ts'
-import { hashHiddenWords } from './hidden-text.ts'
-import { listSections } from './list-sections.ts'
+import type { Line } from '../deck/merge/list-sections.ts'
+import type { SlideVersions } from '../deck/merge/match-slides.ts'
+import migrations from '#extension/migrations'
+import { hashValue } from '../slidev/checksum-block.ts'
+import { hashHiddenWords } from '../deck/merge/hidden-text.ts'
+import { listSections } from '../deck/merge/list-sections.ts'
 
 /** Whether a line is one of the paragraphs that its section took from the parent's. */
 export function isSplitParagraph({ words }: Line): boolean {
-  const { id = '', parentId } = legacy.splitSlide ?? {}
-  return legacy.listParagraphChecksums?.(id).includes(hashHiddenWords(parentId, words)) ?? false
+  const { id = '', parentId } = migrations.splitSlide ?? {}
+  return migrations.listParagraphChecksums?.(id).includes(hashHiddenWords(parentId, words)) ?? false
 }
 
 /** Returns the checksum of the text from the parent's heading to the next chapter. */
 function hashBothSections(source: string): string {
-  const { id, parentId } = legacy.splitSlide ?? {}
+  const { id, parentId } = migrations.splitSlide ?? {}
   const start = source.lastIndexOf('\n', source.indexOf(`{#${parentId}}`))
   const end = source.indexOf('\n## ', source.indexOf(`{#${id}}`))
   return hashValue(source.slice(start, end))
@@ -22,7 +22,7 @@ function hashBothSections(source: string): string {
 
 /** Hides its section if a marker that ends at the next heading hides the parent's text, or one of its own paragraphs. */
 export function hideSplitSection(source: string, path: string, file: string): string {
-  const { id, parentId, uneditedChecksums } = legacy.splitSlide ?? {}
+  const { id, parentId, uneditedChecksums } = migrations.splitSlide ?? {}
   // Listing the sections reads the whole article again, and Podium's own text has no marker.
   if (uneditedChecksums?.includes(hashBothSections(source))) return source
 
@@ -40,7 +40,7 @@ export function hideSplitSection(source: string, path: string, file: string): st
  * returns, and removing it is an edit that stays.
  */
 export function hideSplitSlide(slides: SlideVersions[]): SlideVersions[] {
-  const { id, parentId } = legacy.splitSlide ?? {}
+  const { id, parentId } = migrations.splitSlide ?? {}
   const parent = slides.find(({ generated }) => parentId && generated?.alias === parentId)
   if (!parent?.base || (parent.edited && !parent.edited.isHidden)) return slides
 

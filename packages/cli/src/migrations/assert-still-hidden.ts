@@ -3,17 +3,17 @@
  * without the marker merges cleanly, so keeping either side would publish the hidden text.
  */
 import type { Deck } from '#compiler'
-import type { DeckSources } from '../load-deck-sources.ts'
-import type { HiddenText } from './hidden-text.ts'
-import type { Line, Section } from './list-sections.ts'
-import type { MergeBase } from './merge-base.ts'
+import type { DeckSources } from '../deck/load-deck-sources.ts'
+import type { HiddenText } from '../deck/merge/hidden-text.ts'
+import type { Line, Section } from '../deck/merge/list-sections.ts'
+import type { MergeBase } from '../deck/merge/merge-base.ts'
 import { ArticleError } from '#compiler'
-import legacy from '#extension/captions'
-import { hashHeading, hashSections } from './hash-sections.ts'
-import { hashHiddenWords } from './hidden-text.ts'
+import migrations from '#extension/migrations'
+import { hashHeading, hashSections } from '../deck/merge/hash-sections.ts'
+import { hashHiddenWords } from '../deck/merge/hidden-text.ts'
 import { isSplitParagraph } from './hide-split-slide.ts'
-import { listSections } from './list-sections.ts'
-import { getSlideId } from './merge-base.ts'
+import { listSections } from '../deck/merge/list-sections.ts'
+import { getSlideId } from '../deck/merge/merge-base.ts'
 
 interface Leak {
   line: number
@@ -36,13 +36,15 @@ function findPublicCopies(sections: Section[]): Leak[] {
   const isUnique = ({ id }: Section) => sections.filter(other => other.id === id).length === 1
 
   return sections.flatMap((own, index) => {
-    if (!legacy.listParagraphChecksums?.(own.id).length) return []
+    if (!migrations.listParagraphChecksums?.(own.id).length) return []
 
     const copyIndex = sections.findIndex(other => other !== own && other.id === own.id)
     const between = sections.slice(Math.min(index, copyIndex) + 1, Math.max(index, copyIndex))
     if (copyIndex < 0 || !between.some(other => other.depth <= own.depth && isUnique(other))) return []
 
-    const split = sections.filter(({ id }) => id === legacy.splitSlide?.id && own.id === legacy.splitSlide.parentId)
+    const split = sections.filter(
+      ({ id }) => id === migrations.splitSlide?.id && own.id === migrations.splitSlide.parentId,
+    )
     const copiedLines = [sections[copyIndex]!, ...split].flatMap(({ publicLines }) => publicLines)
 
     return own.hiddenLines.flatMap(hidden => {
@@ -55,7 +57,7 @@ function findPublicCopies(sections: Section[]): Leak[] {
 
 /** Only a deck from before the split predates the moves. Those of 0.13.0 and earlier don't list their sections. */
 function isFirstRunAfterUpgrade({ sections = [] }: MergeBase, source: string): boolean {
-  const splitHeading = `${hashHeading(`{#${legacy.splitSlide?.id}}`)}:`
+  const splitHeading = `${hashHeading(`{#${migrations.splitSlide?.id}}`)}:`
   const hasSplit = (entries: string[]) => entries.some(entry => entry.startsWith(splitHeading))
   return sections.length === 0 || (hasSplit(hashSections(source)) && !hasSplit(sections))
 }
@@ -80,7 +82,7 @@ function findLostMarkers(sections: Section[], deck: Deck, hidden: HiddenText[], 
 
   return sections.flatMap(({ id, publicLines, hiddenLines }) => {
     // A paragraph that Podium has reworded matches no line.
-    const formerlyHidden = legacy.listParagraphChecksums?.(id).filter(checksum => base.hidden.has(checksum)) ?? []
+    const formerlyHidden = migrations.listParagraphChecksums?.(id).filter(checksum => base.hidden.has(checksum)) ?? []
     const found = formerlyHidden.length > hiddenLines.length ? publicLines[0] : publicLines.find(wasHidden)
 
     const message = `${id} publishes text that you hid before the upgrade. Hide it again. ${HOW_TO_PUBLISH}`
@@ -90,7 +92,7 @@ function findLostMarkers(sections: Section[], deck: Deck, hidden: HiddenText[], 
 
 /** A new slide's picture and captions repeat its paragraphs, in which the user may have hidden a name. */
 function findNewIllustration(sections: Section[], base: MergeBase): Leak[] {
-  const section = sections.find(({ id }) => id === legacy.splitSlide?.id)
+  const section = sections.find(({ id }) => id === migrations.splitSlide?.id)
   const heading = section?.publicLines[0]
   if (!section?.hiddenLines.length || !heading || base.slides.has(getSlideId({ alias: section.id }))) return []
 

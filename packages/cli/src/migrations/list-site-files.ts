@@ -65,6 +65,6 @@ function listSubpages(folder: string, kind: keyof typeof UNLISTED_FILES): [strin
 }
 
 /** Lists the files that an earlier release generated in a folder; none if the folder isn't such a site. */
-export function listReleasedSiteFiles(folder: string): string[] {
+export function listSiteFiles(folder: string): string[] {
   return listPageFiles(folder, readWorkerFiles(folder)?.includes('start.css') ? 'start' : 'deck')
 }

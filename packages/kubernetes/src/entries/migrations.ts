@@ -1,0 +1,11 @@
+import type { MigrationExtension } from '#cli/extension'
+import { listParagraphChecksums, SPLIT_SLIDE } from '../migrations/moved-sections.ts'
+import { REDRAWN_PICTURES } from '../migrations/redrawn-pictures.ts'
+
+const extension: MigrationExtension = {
+  redrawnPictures: REDRAWN_PICTURES,
+  listParagraphChecksums,
+  splitSlide: SPLIT_SLIDE,
+}
+
+export default extension

@@ -8,8 +8,8 @@ import { listHtmlComments } from '../../model/html-comments.ts'
 import { findNodes } from '../../model/tree.ts'
 import { createLineLookup } from '../../text/line-lookup.ts'
 import { parseDirective } from '../directives/parse-directive.ts'
-import { scanSource } from '../scanner/scan-source.ts'
 import { readSpan } from '../scanner/spans.ts'
+import { findRangeMarkers } from './range-markers.ts'
 
 const RE_TASK_LANGUAGE = /^(?:task|\{\.?task\})$/i
 const TASK_BLOCK = 'a task block is shown as code, with its solution. Start it with ```exercise instead'
@@ -57,7 +57,7 @@ function checkSource(text: string): BodyError[] {
   if (!text.includes('slide:')) return []
 
   const lineAt = createLineLookup(text)
-  return scanSource(text).comments.html.flatMap(span => checkComments(readSpan(text, span), lineAt(span.start)))
+  return findRangeMarkers(text).otherComments.flatMap(span => checkComments(readSpan(text, span), lineAt(span.start)))
 }
 
 function checkTaskBlock(node: Code): BodyError[] {

@@ -48,7 +48,7 @@ it('finds the pictures that still show a node as it was', () => {
 })
 
 it('lists only pictures that exist', () => {
-  const folders = ['components', 'components/illustrations', ...SCENE_FOLDERS.slice(0, -1), 'talk/diagrams']
+  const folders = ['components', 'components/illustrations', ...SCENE_FOLDERS, 'talk/diagrams']
   const names = folders.flatMap(folder => readdirSync(folder).map(file => file.split('.')[0]))
   names.push(...listIllustrationFiles().map(getIllustrationName))
   expect(Object.keys(FIXED_VALUES).filter(key => !names.includes(key.split('/')[0]))).toEqual([])

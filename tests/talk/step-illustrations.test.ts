@@ -249,7 +249,7 @@ it.each([
   expect(parts.filter(({ id }) => id.startsWith('lines-'))).toHaveLength(4)
 })
 
-describe('MarketCases', () => {
+describe('the market’s cases', () => {
   it.each(['en', 'fr'] as const)('gives the most common products as the author’s experience (%s)', language => {
     const { caption, altText } = illustrations.MarketCases!(language).at(-1)!
 

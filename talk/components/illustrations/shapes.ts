@@ -1,4 +1,4 @@
-import type { Hue, Shape } from '#kubernetes/drawing'
+import type { Shape } from '#kubernetes/drawing'
 import {
   createCross,
   createPath,

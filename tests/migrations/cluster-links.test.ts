@@ -1,5 +1,5 @@
 /** Each link came from the playground's Link button. `packages/live/test/links.test.ts` opens one of format 1. */
-import type { Unstructured } from '#cluster/apiserver'
+import type { Pod } from '#cluster/objects'
 import type { ClusterRun } from '../../packages/live/src/cluster-run.ts'
 import { describe, expect, it } from 'vitest'
 import { list } from '#cluster/simulation'
@@ -38,10 +38,7 @@ async function readField(run: ClusterRun, target: string, path: string): Promise
 describe.each(['9b7368f', '0.14.0'])('a link of %s', release => {
   it('opens with the same objects, and its node still stopped', async () => {
     const run = await openStoredLink(release)
-    const placements = list<Unstructured>(run.cluster, 'pods').map(({ metadata, spec }) => [
-      metadata.name,
-      spec?.nodeName,
-    ])
+    const placements = list<Pod>(run.cluster, 'pods').map(({ metadata, spec }) => [metadata.name, spec?.nodeName])
     const stopped = getSwitches(run.cluster).filter(({ state }) => state !== 'on')
 
     expect(Object.fromEntries(placements)).toEqual(NODES_BY_POD)

@@ -23,7 +23,6 @@ export {
   createUnauthorized,
   StatusError,
 } from './src/apiserver/status-errors.ts'
-export { formatPodStatus } from './src/apiserver/tables/pods.ts'
 export type { TablePrinter } from './src/apiserver/tables/printers.ts'
 export { printers as tablePrinters } from './src/apiserver/tables/printers.ts'
 export { createStreamingError } from './src/apiserver/unserved-resources.ts'

@@ -25,7 +25,7 @@ export const getDeflateDictionary = async () => (await loadBaselines()).bytes.su
 /** Lists the step names, such as `node-lost/3`. */
 export const listBaselines = async () => Object.keys((await loadBaselines()).steps)
 
-export const hasBaseline = async (name: string) => Object.hasOwn((await loadBaselines()).steps, name)
+export const hasBaseline = async (name: string) => (await listBaselines()).includes(name)
 
 /**
  * Returns the frozen state of a step, such as `node-lost/3` (zero-based).

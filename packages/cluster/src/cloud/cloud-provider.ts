@@ -46,7 +46,7 @@ export type CloudCall = keyof CloudCalls
 /** The latency (ms) and the injected error message of each call. */
 export interface CloudBehavior {
   takes?: Partial<Record<CloudCall, number>>
-  refuses?: Partial<Record<CloudCall, string | null>>
+  refuses?: Partial<Record<CloudCall, string>>
   /** An IP shared by all load balancers. By default each gets its own. */
   address?: string
 }
@@ -57,7 +57,7 @@ export interface Cloud {
   balancers: Record<string, LoadBalancer>
   routes: Record<string, string>
   takes: Partial<Record<CloudCall, number>>
-  refuses: Partial<Record<CloudCall, string | null>>
+  refuses: Partial<Record<CloudCall, string>>
   /** Number of load balancer IPs allocated so far. Cluster links store the field under this name. */
   given: number
   address?: string
@@ -117,8 +117,6 @@ function createCloudOperation(kind: string, payload: object, summary = {}): Oper
   }
 }
 
-/** Changes the cloud's latency or injected errors. An error of null clears it. */
-export const configureCloud = (behavior: CloudBehavior): Operation => createCloudOperation('Behave', behavior)
 /** Reports to the cloud that a machine was powered off or on. */
 export const switchMachine = (node: string, off: boolean): Operation =>
   createCloudOperation('SwitchMachine', { node, off }, { node })
@@ -213,12 +211,7 @@ export const handleCloud: ActorHandler<Cloud> = (cloud, input, context) => {
     )
   } else if (input.type === 'message') {
     const { kind, from, payload } = input.message
-    if (kind === 'Behave') {
-      Object.assign(cloud, {
-        takes: { ...cloud.takes, ...payload.takes },
-        refuses: { ...cloud.refuses, ...payload.refuses },
-      })
-    } else if (kind === 'SwitchMachine') {
+    if (kind === 'SwitchMachine') {
       Object.assign(cloud.machines[payload.node] ?? {}, { off: payload.off })
     } else if (kind === 'DeleteMachine') {
       delete cloud.machines[payload.node]

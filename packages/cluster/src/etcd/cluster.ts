@@ -1,5 +1,5 @@
 import type { ActorHandlers, Simulation } from '../simulation.ts'
-import type { EtcdCallResult, EtcdClient, EtcdClientCommand } from './client.ts'
+import type { EtcdClient, EtcdClientCommand } from './client.ts'
 import type { EtcdMember } from './member.ts'
 import { addActor, operate, runUntil } from '../simulation.ts'
 import { createEtcdClient, handleClientActor } from './client.ts'
@@ -87,24 +87,4 @@ export function waitForEtcdLeader(simulation: Simulation, handlers: ActorHandler
     },
     limit,
   )
-}
-
-/** Makes a call through a client, and runs until it is answered or the connection breaks. */
-export function callAndWait(
-  simulation: Simulation,
-  handlers: ActorHandlers,
-  client: string,
-  call: string,
-  request: object,
-  endpoint?: string,
-): EtcdCallResult {
-  const { calls } = getEtcdClient(simulation, client)
-  sendEtcdCommand(simulation, client, endpoint ? { call, request, endpoint } : { call, request })
-  runUntil(
-    simulation,
-    handlers,
-    () => getEtcdClient(simulation, client).outcomes[calls]?.answered !== undefined,
-    20_000,
-  )
-  return getEtcdClient(simulation, client).outcomes[calls]!
 }

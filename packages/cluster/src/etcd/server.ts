@@ -2,10 +2,8 @@
 import type {
   CompactionRequest,
   DeleteRangeRequest,
-  DeleteRangeResponse,
   KeyValue,
   PutRequest,
-  PutResponse,
   RangeRequest,
   RangeResponse,
   ResponseHeader,
@@ -30,7 +28,7 @@ import { beginWrite, compactTo, createMvccStore, endWrite } from './mvcc-store.t
 import { readRange } from './range.ts'
 import { applyDelete, applyPath, applyPut, checkPath, choosePath } from './txn.ts'
 import { checkKey, checkPut, checkRange, checkTxn } from './validation.ts'
-import { cancelWatch, createWatch, createWatchStream, notifyWatchers, requestProgress, tickProgress } from './watch.ts'
+import { cancelWatch, createWatch, createWatchStream, notifyWatchers, requestProgress } from './watch.ts'
 
 /** A member's store and watch streams. Plain data, mutated in place. */
 export interface EtcdServer {
@@ -134,7 +132,7 @@ export function applyRequest(server: EtcdServer, request: RaftRequest, now: numb
   return { header: { revision: store.revision } }
 }
 
-function executeRequest(server: EtcdServer, request: RaftRequest, now = 0): { header: ResponseHeader } {
+export function executeRequest(server: EtcdServer, request: RaftRequest, now = 0): { header: ResponseHeader } {
   checkRequest(request)
   return applyRequest(server, request, now)
 }
@@ -143,16 +141,6 @@ function executeRequest(server: EtcdServer, request: RaftRequest, now = 0): { he
 export function serveRange(server: EtcdServer, request: RangeRequest): RangeResponse {
   checkRange(request)
   return readRange(server.store, request)
-}
-
-/** @throws EtcdError emptyKey, valueProvided, leaseProvided, keyNotFound, leaseNotFound, requestTooLarge */
-export function servePut(server: EtcdServer, request: PutRequest): PutResponse {
-  return executeRequest(server, { put: request })
-}
-
-/** @throws EtcdError emptyKey */
-export function serveDeleteRange(server: EtcdServer, request: DeleteRangeRequest): DeleteRangeResponse {
-  return executeRequest(server, { deleteRange: request }) as DeleteRangeResponse
 }
 
 /** @throws EtcdError see validation.ts and txn.ts; nothing is written in that case */
@@ -219,12 +207,6 @@ export function getExpiredLeases(server: EtcdServer, now: number): string[] {
   return listLeasesByExpiry(server.store)
     .filter(lease => lease.expiry <= now)
     .map(lease => lease.id)
-}
-
-/** Runs the timed work of a standalone server: lease expiry and progress notifications. */
-export function tickServer(server: EtcdServer, now: number): void {
-  for (const id of getExpiredLeases(server, now)) serveLeaseRevoke(server, { id })
-  for (const stream of server.streams.values()) tickProgress(server.store, stream, now)
 }
 
 /** Opens a watch stream under a name of the caller's choice. */

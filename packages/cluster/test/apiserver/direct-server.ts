@@ -25,11 +25,11 @@ import {
   drainWatchResponses,
   openStream,
   serveCompaction,
-  servePut,
   serveRange,
   serveTxn,
   serveWatchCreate,
 } from '../../src/etcd/server.ts'
+import { servePut } from '../etcd/call-etcd.ts'
 
 /** The server, its etcd, and undelivered events by watch id. */
 export interface DirectServer {

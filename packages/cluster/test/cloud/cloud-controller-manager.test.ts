@@ -1,8 +1,9 @@
+import type { Cloud } from '../../src/cloud/cloud-provider.ts'
 import type { Service } from '../../src/objects.ts'
 import type { KubeletTestCluster } from '../kubelet/test-cluster.ts'
 import { describe, expect, it } from 'vitest'
 import { addCloudControllerManager, cloudHandlers } from '../../src/cloud/cloud-controller-manager.ts'
-import { addCloud, configureCloud, createMachine, deleteMachine } from '../../src/cloud/cloud-provider.ts'
+import { addCloud, createMachine, deleteMachine } from '../../src/cloud/cloud-provider.ts'
 import {
   addKubeControllerManager,
   kubeControllerManagerHandlers,
@@ -89,7 +90,8 @@ describe('cloud-controller-manager', () => {
 
   it('retries with backoff while the cloud returns errors', () => {
     const world = startInCloud()
-    applyOperations(world, configureCloud({ refuses: { EnsureLoadBalancer: 'quota exceeded' } }))
+    const cloud = world.simulation.actors.cloud!.state as Cloud
+    cloud.refuses = { EnsureLoadBalancer: 'quota exceeded' }
     world.pass(15_000)
     createService(world)
     const findFailure = () => getEventMessages(world, 'web').find(text => text.startsWith('SyncLoadBalancerFailed'))
@@ -100,7 +102,7 @@ describe('cloud-controller-manager', () => {
     // Retries after 5, 10 and 20 s.
     world.pass(36_000)
     expect(findFailure()).toMatch(/×4$/)
-    applyOperations(world, configureCloud({ refuses: { EnsureLoadBalancer: null } }))
+    cloud.refuses = {}
     world.pass(70_000)
     expect(getService(world).status!.loadBalancer!.ingress).toHaveLength(1)
   })

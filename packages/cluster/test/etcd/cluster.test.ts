@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest'
 import {
   addEtcdClient,
   addEtcdCluster,
-  callAndWait,
   etcdHandlers,
   findEtcdLeader,
   getEtcdClient,
@@ -11,6 +10,7 @@ import {
   waitForEtcdLeader,
 } from '../../src/etcd/cluster.ts'
 import { createSimulation, operate, runTo, runUntil } from '../../src/simulation.ts'
+import { callAndWait } from './call-etcd.ts'
 
 function startEtcdCluster(options: Parameters<typeof addEtcdCluster>[1] = {}) {
   const simulation = createSimulation({ seed: 3, latency: 1, jitter: 2 })

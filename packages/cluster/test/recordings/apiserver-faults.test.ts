@@ -8,8 +8,9 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { addApiClient, apiServerHandlers, ask, getApiClient, sendAndWait } from '../../src/apiserver/client-actor.ts'
 import { addApiServer, getApiServer, isApiServerReady } from '../../src/apiserver/server.ts'
-import { addEtcdClient, addEtcdCluster, callAndWait, etcdHandlers, waitForEtcdLeader } from '../../src/etcd/cluster.ts'
+import { addEtcdClient, addEtcdCluster, etcdHandlers, waitForEtcdLeader } from '../../src/etcd/cluster.ts'
 import { createSimulation, operate, runTo, runUntil } from '../../src/simulation.ts'
+import { callAndWait } from '../etcd/call-etcd.ts'
 import { readJsonLines, recordingsRoot } from './load-recordings.ts'
 
 const handlers = { ...etcdHandlers, ...apiServerHandlers }

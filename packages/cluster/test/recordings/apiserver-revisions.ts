@@ -3,8 +3,8 @@ import type { WatchEvent } from '../../src/apiserver/watchers.ts'
 import type { DirectServer } from '../apiserver/direct-server.ts'
 import type { GeneratedValues } from './apiserver-compare.ts'
 import type { UnmodelledState } from './apiserver-unmodelled-state.ts'
-import { servePut } from '../../src/etcd/server.ts'
 import { handleDirectRequest } from '../apiserver/direct-server.ts'
+import { servePut } from '../etcd/call-etcd.ts'
 
 export type SessionLine =
   | {

@@ -95,11 +95,6 @@ function listSidecars({ spec }: Pod): Set<string> {
   return new Set(containers.filter(({ restartPolicy }) => restartPolicy === 'Always').map(({ name }) => name))
 }
 
-/** The STATUS column of `kubectl get pods`. */
-export function formatPodStatus(pod: Stored<Pod>): string {
-  return getPodStatusText(pod, listSidecars(pod), { ready: 0, restarts: 0, ended: '' })
-}
-
 export function getPodCells(pod: Stored<Pod>, now: number): unknown[] {
   const { spec, status, metadata } = pod
   const sidecars = listSidecars(pod)

@@ -13,16 +13,11 @@ import {
   addKubeControllerManager,
   kubeControllerManagerHandlers,
 } from '../../../src/controllers/kube-controller-manager.ts'
-import {
-  addEtcdClient,
-  addEtcdCluster,
-  callAndWait,
-  etcdHandlers,
-  waitForEtcdLeader,
-} from '../../../src/etcd/cluster.ts'
+import { addEtcdClient, addEtcdCluster, etcdHandlers, waitForEtcdLeader } from '../../../src/etcd/cluster.ts'
 import { getResourcePath } from '../../../src/informer/send-api-request.ts'
 import { addKubeScheduler, schedulerHandlers } from '../../../src/scheduler/kube-scheduler.ts'
 import { createSimulation, runTo, runUntil } from '../../../src/simulation.ts'
+import { callAndWait } from '../../etcd/call-etcd.ts'
 import { toObjectKey } from './recording.ts'
 
 /** Time for the components to start and settle before the replay begins. */

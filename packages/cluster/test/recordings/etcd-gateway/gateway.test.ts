@@ -1,16 +1,14 @@
 import { describe, expect, it } from 'vitest'
 import {
   createEtcdServer,
-  serveDeleteRange,
   serveLeaseGrant,
   serveLeaseRevoke,
   serveLeaseTimeToLive,
-  servePut,
   serveRange,
   serveTxn,
-  tickServer,
 } from '../../../src/etcd/server.ts'
 import { progressInterval } from '../../../src/etcd/watch.ts'
+import { serveDeleteRange, servePut, tickServer } from '../../etcd/call-etcd.ts'
 import { callGateway, drainMessages, openWatch, sendWatch } from './gateway.ts'
 
 /** Returns the gateway's error message for an invalid body. */

@@ -11,19 +11,18 @@ import {
   drainWatchResponses,
   openStream,
   serveCompaction,
-  serveDeleteRange,
   serveLeaseGrant,
   serveLeaseKeepAlive,
   serveLeaseLeases,
   serveLeaseRevoke,
   serveLeaseTimeToLive,
-  servePut,
   serveRange,
   serveTxn,
   serveWatchCancel,
   serveWatchCreate,
   serveWatchProgress,
 } from '../../../src/etcd/server.ts'
+import { serveDeleteRange, servePut } from '../../etcd/call-etcd.ts'
 import { JsonSyntaxError, parseJson } from './json.ts'
 import { decode, encode } from './protojson.ts'
 

@@ -1,4 +1,4 @@
 /** Draws any scene, including the components' charts. */
-export { CHART_RENDERERS, drawPortraitScene, drawScene } from './src/draw-scene.ts'
+export { drawPortraitScene, drawScene } from './src/draw-scene.ts'
 export { drawStory } from './src/draw-story.ts'
 export { loadRenderers } from './src/load-renderers.ts'

@@ -52,4 +52,3 @@ export {
 } from './src/draw/charts/visitors.ts'
 export { drawWheel } from './src/draw/charts/wheel.ts'
 export { fitsCommand, getCommandColumns, wrapColumns } from './src/draw/charts/workload-layout.ts'
-export { drawGroupPod } from './src/draw/charts/workload-pods.ts'

@@ -1,10 +1,10 @@
 /** Translates and draws all frames of a scene. */
 export type { ChartRenderers } from './src/draw/charts/index.ts'
-export { BASE_RENDERERS, drawChart } from './src/draw/charts/index.ts'
+export { BASE_RENDERERS } from './src/draw/charts/index.ts'
 export type { Localized } from './src/draw/localize.ts'
 export { localize } from './src/draw/localize.ts'
 export type { PortraitScene } from './src/draw/portrait/scene.ts'
 export { drawPortraitFrames } from './src/draw/portrait/scene.ts'
-export { dedupeVerbLabels, describeFrame, describeMessages, drawFrames } from './src/draw/scene.ts'
+export { describeMessages, drawFrames } from './src/draw/scene.ts'
 export { dedupeParts } from './src/player/dedupe-parts.ts'
 export { getPlayerLabels } from './src/player/player-labels.ts'

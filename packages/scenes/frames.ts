@@ -38,7 +38,7 @@ export {
   SHOP_POD_SUFFIXES,
   WEB_POD_SUFFIXES,
 } from './src/frames/pod-letters.ts'
-export type { PrebuiltScene, PrebuiltWatch } from './src/frames/prebuilt-scene.ts'
+export type { PrebuiltScene } from './src/frames/prebuilt-scene.ts'
 export type { Writer } from './src/frames/program-by-writer.ts'
 export { isWriter, writers } from './src/frames/program-by-writer.ts'
 export type { RolloutChart } from './src/frames/rollout-chart-types.ts'

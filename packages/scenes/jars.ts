@@ -8,7 +8,6 @@ export type {
   JarLayout,
   JarLid,
   JarPart,
-  JarPlace,
   JarPod,
   JarVerdict,
   PodColour,

@@ -2,23 +2,17 @@
 export { DEFAULT_CHECKPOINT } from './src/frames/default-checkpoint.ts'
 export { isCaptionedExample, markOwnCaptions } from './src/frames/mark-own-captions.ts'
 export { MAX_CLICKS } from './src/frames/max-clicks.ts'
-export {
-  getMaxSteps,
-  isLabInput,
-  isReactiveScene,
-  MAX_LAB_STEPS,
-  MAX_SCHEDULER_NODES,
-} from './src/frames/reactive-scenes.ts'
+export { getMaxSteps, isLabInput, isReactiveScene, MAX_LAB_STEPS } from './src/frames/reactive-scenes.ts'
 export { checkCaptions, replaceCaptions } from './src/frames/replace-captions.ts'
 export {
   getCheckpointNames,
   getScenesToPlay,
   isSinglePartInput,
   limitToOwnPart,
-  listStepCandidates,
   omitSinglePart,
   SINGLE_PART_INPUT,
 } from './src/frames/scene-sequences.ts'
+export { listStepCandidates } from './src/migrations/moved-steps.ts'
 export type {
   ControlButton,
   ControlGroup,

@@ -21,7 +21,6 @@ export default defineScene<null>({
       (step, params, content) =>
         steps.includes(step) &&
         show(step, params, { ...content, actors: content.actors!.filter(({ id }) => VISIBLE_ACTORS.includes(id)) }),
-      'repaired',
     )
   },
 })

@@ -6,7 +6,6 @@ import { BASE_RENDERERS, drawFrames, drawPortraitFrames } from '#scenes/draw'
 import { SCHEDULING_RENDERER } from './scheduler/picture/index.ts'
 import { describeWatchPanels, drawWatchPanels, selectWatchPages } from './watch/panels/index.ts'
 import { drawWatchStreams } from './watch/picture/streams.ts'
-import { restoreRewordedSteps } from './watch/script/released-steps.ts'
 
 export const CHART_RENDERERS: ChartRenderers = {
   ...BASE_RENDERERS,
@@ -25,7 +24,7 @@ export function drawScene(
   translate: Translate,
   renderers = CHART_RENDERERS,
 ): StepDrawing[] {
-  return drawFrames(restoreRewordedSteps(frames, translate), translate, renderers)
+  return drawFrames(frames, translate, renderers)
 }
 
 /** Like `drawScene`, for a portrait phone. */
@@ -34,5 +33,5 @@ export function drawPortraitScene(
   translate: Translate,
   renderers = CHART_RENDERERS,
 ): PortraitScene {
-  return drawPortraitFrames(restoreRewordedSteps(frames, translate), translate, renderers)
+  return drawPortraitFrames(frames, translate, renderers)
 }

@@ -27,15 +27,14 @@ export function getNodeSilence(
   done: number,
 ): NodeSilence | undefined {
   const { history, now } = moment
-  const { key = '', params = {} } = typeof clock?.label === 'object' ? clock.label : {}
-  if (!clock || typeof params.node !== 'string') return undefined
-  const wasOver = key.endsWith('was-silent')
+  if (!clock) return undefined
+
   /** Why the node is silent: stopped, disconnected or both. */
-  const reasons = new Set(wasOver ? [] : ['stop'])
+  const reasons = new Set(['stop'])
   let since = began - clock.seconds * 1000
-  let until = wasOver ? began : undefined
+  let until: number | undefined
   for (const { at, does } of history.actions.slice(0, done) as ClusterAction[]) {
-    if (!('verb' in does) || does.id !== params.node) continue
+    if (!('verb' in does) || does.id !== clock.node) continue
     const isSilent = reasons.size > 0
     if (does.verb in UNDONE_BY) reasons.delete(UNDONE_BY[does.verb]!)
     else reasons.add(does.verb)
@@ -43,7 +42,7 @@ export function getNodeSilence(
     else if (isSilent && !reasons.size) until = at
   }
   return {
-    node: params.node,
+    node: clock.node,
     seconds: Math.round(((until ?? now) - since) / 1000),
     isOver: until !== undefined,
     marks: clock.marks,

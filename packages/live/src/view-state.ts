@@ -145,9 +145,9 @@ export function createViewState(
     ]),
     actors: new Set<Writer>(['kubectl', ...(frame.actors ?? []).map(({ id }) => id), 'kube-scheduler']),
     lastMessageId: cluster.trace.at(-1)?.id ?? 0,
-    // Pods and resource requests are drawn inside the nodes, so the card drops them.
+    // Pods are drawn inside the nodes, so the card drops them.
     sceneCards: new Map(
-      cards.map(({ by, pods, asks, ...card }) => [card.id, { was: serialize(allCards.get(card.id)), card }]),
+      cards.map(({ by, pods, ...card }) => [card.id, { was: serialize(allCards.get(card.id)), card }]),
     ),
   }
   return { ...state, content: buildFrameContent(cluster, state) }

@@ -2,7 +2,7 @@ import type { ClusterAction } from '../src/action-history.ts'
 import { expect, it } from 'vitest'
 import { getNodeSilence } from '../src/time-since-heartbeat.ts'
 
-const clock = { label: { key: 'scenes.node-lost.silent', params: { node: 'node-2' } }, seconds: 50, marks: [50, 350] }
+const clock = { node: 'node-2', seconds: 50, marks: [50, 350] }
 const began = 100_000
 function createAction(at: number, verb: 'stop' | 'start' | 'cut' | 'heal', id = 'node-2'): ClusterAction {
   return {

@@ -17,7 +17,10 @@ const createNode = (name: string, cpu: number | string, memory: string, more = {
 const ZONE = 'topology.kubernetes.io/zone'
 
 export const LABELLED_NODES = [
-  createNode('node-1', 4, '8Gi', { labels: { [ZONE]: 'eu-west-1a', disk: 'ssd' }, used: { cpu: 2, memory: '6Gi' } }),
+  createNode('node-1', 4, '8Gi', {
+    labels: { [ZONE]: 'eu-west-1a', disk: 'ssd' },
+    requested: { cpu: 2, memory: '6Gi' },
+  }),
   createNode('node-2', 8, '16Gi', { labels: { [ZONE]: 'eu-west-1b', disk: 'ssd' } }),
   createNode('node-3', 8, '32Gi', { labels: { [ZONE]: 'eu-west-1a', disk: 'hdd' } }),
   createNode('node-4', 4, '16Gi'),
@@ -69,7 +72,7 @@ const SCHEDULER_INPUTS = {
   },
   'one feasible node': {
     nodes: [
-      createNode('a', 16, '512Mi', { used: { cpu: 12, memory: '1Mi' } }),
+      createNode('a', 16, '512Mi', { requested: { cpu: 12, memory: '1Mi' } }),
       createNode('b', 16, '8Gi', { taints: ['dedicated.example.com/team=data:NoSchedule'] }),
       createNode('c', 4, '8Gi'),
     ],

@@ -5,7 +5,6 @@ import { drawInEnglish, getArrivalTime, getStartTime } from '../../../packages/c
 import { playScene } from '../../../packages/scenes/src/frames/play.ts'
 import { getStepDuration } from '../../../packages/scenes/src/player/usePlayback.ts'
 import { neighbours } from '../../../talk/components/street/steps.ts'
-import { playNodeFailure } from '../../../talk/scenes/helpers/node-failure.ts'
 import lost from '../../../talk/scenes/node-lost.ts'
 import silent from '../../../talk/scenes/node-silent.ts'
 
@@ -108,40 +107,4 @@ it.each([
 it('lets the pod crack before autoplay moves on', () => {
   const drawing = drawings[findStep('evicted')]!
   expect(getStepDuration(drawing)).toBeGreaterThan(getArrivalTime(drawing.parts.find(({ id }) => id === 'card/B')!))
-})
-
-it('draws only what a script from an earlier release reports', () => {
-  const missing = {
-    backends: undefined,
-    spare: undefined,
-    fullNodes: undefined,
-    desiredReplicas: undefined,
-    timeOfDay: undefined,
-  }
-  const earlier = frames.map((frame, index) => ({
-    ...frame,
-    messages: frame.messages?.slice(-1),
-    chart: { ...charts[index]!, ...missing },
-  }))
-  const drawn = drawInEnglish(earlier)
-
-  expect(drawn.map(({ lines }) => lines.length)).toEqual(earlier.map(({ messages = [] }) => messages.length))
-  expect(readText(drawn[findStep('rules')]!, 'wheel')).toBe('A C kernel rules')
-  expect(readText(drawn[findStep('created')]!, 'sum')).toContain('3 − 2 = 1')
-  expect(drawn.map(drawing => readText(drawing)).join(' ')).not.toMatch(/full|Clue 2|3:07|undefined|NaN/)
-})
-
-it('starts the replacement in the scheduler’s step only if the script does', () => {
-  const running = findStep('running')
-  const earlier = frames.with(running, { ...frames[running]!, chart: { ...charts[running]!, stage: 'scheduled' } })
-
-  expect(readPart('scheduled', 'pod/N')).toBe('')
-  expect(readText(drawInEnglish(earlier)[running]!, 'pod/N')).toBe('N')
-})
-
-it('draws the node’s return for copies of the scene that show it', () => {
-  const whole = playScene({ ...lost, script: (_, show) => playNodeFailure(show) })
-  const cards = drawInEnglish(whole.slice(-2)).map(drawing => readText(drawing, 'card/'))
-
-  expect(cards).toEqual(['Node node-2 Ready Pod B Terminating', 'Node node-2 Ready Pod B deleted'])
 })

@@ -1,9 +1,5 @@
 import type { SceneFrame } from '../../../packages/scenes/src/frames/frame.ts'
-import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { parse } from 'yaml'
-import { flattenMessages, readMessages } from '../../../packages/client/src/locales/read.ts'
-import { createTranslator } from '../../../packages/client/src/locales/translate.ts'
 import scene from '../../../packages/components/src/scheduler/scheduler-decision.ts'
 import { drawInEnglish, getArrivalTime } from '../../../packages/components/test/chart-timing.ts'
 import {
@@ -15,7 +11,6 @@ import {
   HOSTNAME,
 } from '../../../packages/components/test/scheduler/scheduler-inputs.ts'
 import { GPU } from '../../../packages/components/test/scheduler/scheduler-manifests.ts'
-import { upgradeFrames } from '../../../packages/scenes/src/compat/index.ts'
 import { playScene } from '../../../packages/scenes/src/frames/play.ts'
 import { getMaxSteps } from '../../../packages/scenes/src/frames/reactive-scenes.ts'
 import { planTweens } from '../../../packages/scenes/src/player/plan-tweens.ts'
@@ -351,46 +346,4 @@ it('draws the winner, the runner-up and a node for each reason out of 50, and co
       .map(id => step[id]),
   ).toEqual(['n17', 'n29', 'n31', 'n37', 'n43'])
   expect(step.summary).toBe('Not drawn: 45 more nodes, 1 ruled out')
-})
-
-describe('earlier releases', () => {
-  it.each(['en', 'fr'])('have a catalogue in %s that lacks no caption', language => {
-    const keys = ['packages/client/src/locales', 'tests/fixtures/released/0.8.0/talk/locales'].flatMap(folder =>
-      Object.keys(flattenMessages(parse(readFileSync(`${folder}/${language}.yaml`, 'utf8')))),
-    )
-    const needed = scene.printedSteps!.map(step => `scenes.scheduler-decision.captions.${step}`)
-
-    expect(needed.filter(key => !keys.includes(key))).toEqual([])
-  })
-
-  it('have captions whose parameters the scene still provides', () => {
-    const captions = { pending: '{pod} {cpu, number}', total: '{node} {total}', spread: '{other} {pod} {node}' }
-    const translate = createTranslator('en', { ...readMessages('en'), scenes: { 'scheduler-decision': { captions } } })
-    const frames = playScene(scene).filter(frame => getKey(frame)! in captions)
-
-    expect(frames.map(({ caption }) => normalizeSpaces(translate(caption)))).toEqual([
-      'B 2',
-      'node-2 638',
-      'node-2 C node-4',
-    ])
-  })
-
-  it('have scenes whose charts and captions are still drawn', () => {
-    const node = { name: 'a', cpu: 4, requested: 1, taint: 'gpu' }
-    const chart = {
-      type: 'scheduling',
-      stage: 'pending',
-      pod: { name: 'B', phase: 'Pending', cpu: 2, requests: 'cpu 2' },
-      nodes: [node],
-      plugins: [],
-    }
-    const caption = { key: 'scenes.scheduler-decision.captions.pending', params: { pod: 'B', cpu: 2 } }
-    const frames = upgradeFrames([{ index: 0, time: 0, caption, chart } as unknown as SceneFrame])
-
-    expect(readStep(frames, 'pending')).toMatchObject({
-      'caption': 'Pod B is Pending. It requests 2 CPUs and has no node.',
-      'a/pod/': 'requested',
-      'a/lid/0': 'taint: gpu',
-    })
-  })
 })

@@ -96,8 +96,8 @@ describe('nodeName', () => {
 })
 
 describe('os', () => {
-  it.each([undefined, 'a'])('gives only a notice with own captions and the nodeName %s', nodeName => {
-    const pod = createPod('db', { os: { name: 'windows' }, nodeName })
+  it('gives only a notice with own captions', () => {
+    const pod = createPod('db', { os: { name: 'windows' } })
     const { warnings } = record({ nodes: [A], pod, hasCaptions: true })
     expect(listSceneWarnings({ warnings, stepCount: 3, captions: [] })).toMatchObject([{ severity: 'notice' }])
   })

@@ -31,15 +31,13 @@ describe('a story', () => {
     }
   })
 
-  it('accepts the released verb `wakes` for `notifies`', () => {
-    const getMessages = (verb: string) => {
-      const cluster = createExampleCluster()
-      const { step } = tell(cluster, view)
-      createFromManifest(cluster, DEPLOYMENT_MANIFEST)
-      return step([`Pod/fvqk5 ${verb} kube-scheduler`]).messages
-    }
-    expect(getMessages('notifies')).toMatchObject([{ kind: 'wakes', from: 'Pod/fvqk5', to: 'kube-scheduler' }])
-    expect(getMessages('wakes')).toEqual(getMessages('notifies'))
+  it('turns `notifies` into a watch event', () => {
+    const cluster = createExampleCluster()
+    const { step } = tell(cluster, view)
+    createFromManifest(cluster, DEPLOYMENT_MANIFEST)
+
+    const { messages } = step(['Pod/fvqk5 notifies kube-scheduler'])
+    expect(messages).toMatchObject([{ kind: 'wakes', from: 'Pod/fvqk5', to: 'kube-scheduler' }])
   })
 
   it('throws if the expected message is never sent', { tags: 'slow' }, () => {

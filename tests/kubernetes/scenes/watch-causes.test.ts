@@ -50,19 +50,6 @@ function apply(...manifests: string[]) {
   }
 }
 
-function applyLocalVolume(node: string) {
-  const accessModes = ['ReadWriteOnce']
-  const size = { storage: '1Gi' }
-  const matchExpressions = [{ key: 'kubernetes.io/hostname', operator: 'In', values: [node] }]
-  const nodeAffinity = { required: { nodeSelectorTerms: [{ matchExpressions }] } }
-
-  return apply(
-    createManifest('PersistentVolume', 'v', { accessModes, capacity: size, local: { path: '/a' }, nodeAffinity }),
-    createManifest('PersistentVolumeClaim', 'c', { accessModes, resources: { requests: size }, storageClassName: '' }),
-    createPod('p', { volumes: [{ name: 'v', persistentVolumeClaim: { claimName: 'c' } }] }),
-  )
-}
-
 async function playToEnd(input: object) {
   const frames = await prepareAndPlay(scene, input)
   const problems = listSceneWarnings({ warnings: frames[0]!.warnings, stepCount: frames.length, captions: undefined })
@@ -210,22 +197,11 @@ describe('a story that stalls', () => {
 })
 
 describe('an author’s captions', () => {
-  it('keep the last step of 0.11.0', async () => {
+  it('get no added last step', async () => {
     const { caption, problems } = await playToEnd({ ...applyStatefulSet(), hasCaptions: true })
 
     expect(caption).toContain('binds pod queue-1')
     expect(problems).toEqual([])
-  })
-
-  it.each([
-    ['readiness', applyStatefulSet({ storageClassName: '' })],
-    ['an os', apply(createPod('p', { os: { name: 'windows' } }))],
-    ['a volume’s node', applyLocalVolume('node-3')],
-    ['a missing node', applyLocalVolume('minikube')],
-  ])('get a notice where a step was wrong about %s', async (_, input) => {
-    const { problems } = await playToEnd({ ...input, hasCaptions: true })
-
-    expect(problems).toMatchObject([{ severity: 'notice', message: expect.stringContaining('up to 0.11.0') }])
   })
 
   it('reach the script from a tag and from a directive', () => {

@@ -39,8 +39,6 @@ import { selectHostIndex } from './select-host.ts'
 export interface SchedulerConfig extends ProfileConfig {
   /** Which decisions to explain and store. Defaults to `failures`. */
   explain?: 'all' | 'failures'
-  /** @deprecated A volume's node affinity always applies. */
-  strictVolumeAffinity?: boolean
 }
 
 /** Serializable. */

@@ -6,7 +6,7 @@ import { isObject } from '#scenes/input'
 import { readDefaultNodes, readDefaultPod } from '#snippets'
 import { CORDON_TAINT } from '../scheduler/controls/scheduler-settings.ts'
 import { parseTaint } from '../scheduler/input/parse-taint.ts'
-import { MAX_NODES, MAX_REPLICAS } from '../scheduler/input/scheduling-fields.ts'
+import { MAX_REPLICAS } from '../scheduler/input/scheduling-fields.ts'
 
 /** The largest fit on none of the talk's nodes. */
 const REQUESTS = { cpu: ['500m', '1', '2', '3', '6', '8'], memory: ['512Mi', '1Gi', '4Gi', '8Gi', '12Gi', '16Gi'] }
@@ -16,14 +16,6 @@ const DEFAULT_REQUESTS = { cpu: '2', memory: '1Gi' }
 
 function isShortForm(value: unknown): value is Record<string, unknown> {
   return isObject(value) && value.kind === undefined
-}
-
-/** The input of an earlier release can end with invalid nodes, which the scene leaves out. */
-function isShortNode(value: unknown): value is SchedulerOptions['input']['nodes'][number] {
-  if (!isShortForm(value)) return false
-
-  const { name, taints = [] } = value
-  return Array.isArray(taints) && [name, ...taints].every(text => typeof text === 'string')
 }
 
 function findUntoleratedTaint({ nodes, pod }: SchedulerOptions['input']): string | undefined {
@@ -45,12 +37,16 @@ function resolveSchedulerOptions({ hasCaptions, ...input }: Record<string, unkno
 
   const nodes = input.nodes ?? readDefaultNodes()
   const pod = input.pod ?? readDefaultPod()
-  if (!Array.isArray(nodes) || !nodes.every(isShortNode) || !isShortForm(pod)) return undefined
-  if (nodes.length > MAX_NODES) return undefined
+  if (!Array.isArray(nodes) || !nodes.every(isShortForm) || !isShortForm(pod)) return undefined
 
   const cpu = String(pod.cpu ?? DEFAULT_REQUESTS.cpu)
   const memory = String(pod.memory ?? DEFAULT_REQUESTS.memory)
-  const fullInput = { points: hasCaptions ? true : undefined, ...input, nodes, pod: { ...pod, cpu, memory } }
+  const fullInput = {
+    points: hasCaptions ? true : undefined,
+    ...input,
+    nodes: nodes as SchedulerOptions['input']['nodes'],
+    pod: { ...pod, cpu, memory },
+  }
 
   return {
     scene: 'scheduler-decision',

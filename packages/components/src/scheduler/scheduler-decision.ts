@@ -12,6 +12,9 @@ import { addThirdReplica, isTalkInput, tellTalkStory } from './script/talk-story
 
 const INTER_POD_FILTERS = ['InterPodAffinity', 'PodTopologySpread']
 
+/** The captions select their wording by these, but only some steps set them. */
+const DEFAULT_PARAMS = { resource: 'cpu', outcome: '', story: '' }
+
 /** How the scheduler places a pod: filter, score, bind. Every verdict and number comes from the simulated scheduler. */
 export default defineScene<SchedulingInput>({
   name: 'scheduler-decision',
@@ -70,7 +73,7 @@ export default defineScene<SchedulingInput>({
       const { caption, params, chart, snapshot } = step
       show(
         caption,
-        { pod: getCaptionName(chart.pod.name), detail: isBrief ? 'brief' : 'points', ...params },
+        { ...DEFAULT_PARAMS, pod: getCaptionName(chart.pod.name), detail: isBrief ? 'brief' : 'points', ...params },
         {
           ...(getCurrentStage(chart) === 'bind' ? snapshot : omitMessages(snapshot)),
           actors: [{ id: 'kube-scheduler', state: 'works' }],

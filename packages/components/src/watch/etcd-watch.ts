@@ -47,7 +47,7 @@ export default defineScene<EtcdWatchInput>({
   },
 
   script(input, show, warn) {
-    if (!input || input === 'captioned-example') return showWatchExample(show, { hasCloseUp: input === null })
+    if (!input || input === 'captioned-example') return showWatchExample(show, { hasCaptions: input !== null })
 
     if (!input.recording) throw new Error('The writes have not run yet. Play this input with prepareAndPlay().')
     if ('server' in input) showEtcdWrites(input, input.recording, show)

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { SceneInputError } from '#scenes/input'
-import { migrateSceneInput } from '#scenes/play'
-import { readNodes, readPod } from '../../src/scheduler/input/cluster-input.ts'
+import { readNodes, readShortPod } from '../../src/scheduler/input/cluster-input.ts'
 
 const node = { name: 'node-1', cpu: 4, memory: '8Gi' }
 
@@ -12,7 +11,7 @@ describe('node and pod input', () => {
         value: [
           {
             ...node,
-            used: { cpu: '500m', memory: '1Gi' },
+            requested: { cpu: '500m', memory: '1Gi' },
             taints: ['dedicated=gpu:NoSchedule', 'slow:PreferNoSchedule'],
           },
         ],
@@ -37,7 +36,7 @@ describe('node and pod input', () => {
     [[{ ...node, cpu: '4x' }], 'nodes[0].cpu: "4x" is not a quantity such as 2, 500m or 1Gi'],
     [
       [{ ...node, cpus: '4' }],
-      'nodes[0].cpus: unknown field. Did you mean "cpu"? Valid fields: name, cpu, memory, requested, used, taints, labels',
+      'nodes[0].cpus: unknown field. Did you mean "cpu"? Valid fields: name, cpu, memory, requested, taints, labels',
     ],
     [[{ name: 'node-1', cpu: 4 }], 'nodes[0].memory: expected a quantity such as 2, 500m or 1Gi, but got nothing'],
     [[{ ...node, taints: ['gpu'] }], 'nodes[0].taints[0]: a taint is written key=value:NoSchedule, not "gpu"'],
@@ -46,17 +45,8 @@ describe('node and pod input', () => {
     expect(() => readNodes({ value, path: 'nodes' }, 4)).toThrow(new SceneInputError(message))
   })
 
-  it('gives a notice when a released scene ignores the priority', () => {
-    const read = (input: unknown) => readPod({ value: (input as { pod: unknown }).pod, path: 'pod' })
-
-    expect(migrateSceneInput({ name: 'scheduler-decision', read }, { pod: { cpu: 1, priority: 5 } })).toEqual({
-      input: { pod: { cpu: 1 } },
-      notice: expect.stringContaining('priority is ignored'),
-    })
-  })
-
   it('reports an invalid pod', () => {
-    expect(() => readPod({ value: { cpu: 1, memory: 'much' }, path: 'pod' })).toThrow(
+    expect(() => readShortPod({ value: { cpu: 1, memory: 'much' }, path: 'pod' }, 'web', () => {})).toThrow(
       new SceneInputError('pod.memory: "much" is not a quantity such as 2, 500m or 1Gi'),
     )
   })

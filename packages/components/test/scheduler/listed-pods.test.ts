@@ -96,19 +96,3 @@ describe('listed replicas', () => {
     expect(runningPods.filter(({ isReplica }) => isReplica)).toEqual([])
   })
 })
-
-describe('an author with captions', () => {
-  const pods = [createPod('web-0', { nodeName: 'a' }, { labels })]
-
-  it.each([
-    [{ nodes: [{ ...A, taints: ['spot:NoExecute'] }, B] }, ['a NoExecute taint']],
-    [{}, ['its replicas']],
-    [{ hasCaptions: false }, []],
-    [{ nodes: [A] }, []],
-    [{ pod: { name: 'db' } }, []],
-    [{ pod: createStatefulSet(2) }, []],
-  ])('gets a notice only for a corrected result (%#)', (props, faults) => {
-    const { warnings } = record({ nodes: [A, B], pods, hasCaptions: true, ...props })
-    expect(warnings).toEqual(faults.map(fault => expect.stringContaining(fault)))
-  })
-})

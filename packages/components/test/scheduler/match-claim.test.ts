@@ -96,11 +96,6 @@ describe('an unbound claim', () => {
     expect(warnings).toEqual([expect.stringContaining('Add a volume that matches their claim')])
   })
 
-  it('is reported to an author with captions', () => {
-    const { warnings } = record({ nodes, pod: [createPod('db', SPEC), createClaim()], hasCaptions: true })
-    expect(warnings).toEqual([expect.stringContaining('captions: up to 0.11.0, an unbound claim')])
-  })
-
   it('is not modelled for a pod that skips the scheduler', () => {
     const pod = [createPod('db', { ...SPEC, nodeName: 'a' }), createClaim()]
     expect(readOutcome({ nodes, pod })).toBe('not modelled')

@@ -2,8 +2,7 @@ import type { SceneFrame, SchedulingChart } from '#scenes/frames'
 import type { Scene } from '#scenes/input'
 import { describe, expect, it } from 'vitest'
 import { playChapter } from '#scenes/chapter'
-import { readFields } from '#scenes/input'
-import { migrateSceneInput, playScene } from '#scenes/play'
+import { playScene } from '#scenes/play'
 import { getTagInput } from '../../src/scene-tags.ts'
 import scene from '../../src/scheduler/scheduler-decision.ts'
 import { drawInEnglish, getArrivalTime, getStartTime } from '../chart-timing.ts'
@@ -151,10 +150,5 @@ describe('with its own captions', () => {
 
     expect(drawInEnglish(chapter.frames)[3]!.parts.find(({ id }) => id === 'node-2/row/total')!.marks).toContain('638')
     expect(chapter.isOwn).toBe(true)
-  })
-
-  it.each([undefined, { pod: { cpu: 1 } }])('passes %j to a copy of a released scene as it is', input => {
-    const copy = { name: scene.name, read: (value: unknown = {}) => readFields({ value, path: '' }, ['pod', 'nodes']) }
-    expect(migrateSceneInput(copy, getTagInput('SchedulerDecision', { ...input, captions }))).toEqual({ input })
   })
 })

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { stringify } from 'yaml'
 import { SceneInputError } from '#scenes/input'
-import { migrateSceneInput } from '#scenes/play'
 import { readSchedulingInput } from '../../src/scheduler/input/scheduling-input.ts'
 import {
   avoidPods,
@@ -44,14 +43,6 @@ describe('the forms of a prop', () => {
   it('reads a label without a value as empty', () => {
     const { pod } = readSchedulingInput({ pod: 'nodeSelector:\n  node-role.kubernetes.io/worker:' })
     expect(pod.spec.nodeSelector).toEqual({ 'node-role.kubernetes.io/worker': '' })
-  })
-
-  it('reads `used` like `requested`', () => {
-    const load = { cpu: 1, memory: '1Gi' }
-    const { pods } = readSchedulingInput({ nodes: [{ ...NODE, requested: load }] })
-
-    expect(pods).toHaveLength(1)
-    expect(readSchedulingInput({ nodes: [{ ...NODE, used: load }] }).pods).toEqual(pods)
   })
 
   it('takes the priority from a PriorityClass, and passes over a Service', () => {
@@ -104,9 +95,7 @@ describe('warnings', () => {
     ],
     [{ pod: spreadOverZones() }, 'pod.topologySpreadConstraints[0].labelSelector: is missing'],
     [{ pod: spreadOverZones(WEB, { matchLabelKeys: ['v'] }) }, '[0].matchLabelKeys: '],
-    [{ pod: { priority: '1000' } }, 'pod.priority: expected a whole number'],
     [{ pod: avoidPods() }, 'Execution[0].labelSelector: is missing'],
-    [{ pod: { tolerations: [{ key: 'a', efect: 'NoSchedule' }] } }, 'pod.tolerations[0].efect: unknown field'],
     [{ pods: [{ name: 'db', node: 'b' }] }, 'pods[0]: the pod db is left out, because its node b is not in "nodes"'],
     [{ pods: createList(running, createPod('x'), createPod('y')) }, 'pods.items[1]: the pod x is left out, because it'],
     [{ pods: [createPod('db', { nodeName: 'a' }, { deletionTimestamp: 'now' })] }, 'the pod db is terminating'],
@@ -160,7 +149,8 @@ describe('errors', () => {
     [withSpec({ tolerations: [{ operator: 'Equal' }] }), 'pod.spec.tolerations[0]: add a key'],
     [withSpec({ priority: 1.5 }), 'pod.spec.priority: expected a whole number'],
     [{ pod: spreadOverZones(WEB, { maxSkew: 0 }) }, 'pod.topologySpreadConstraints[0].maxSkew: '],
-    [{ nodes: [{ ...NODE, used: {}, requested: {} }] }, 'nodes[0].used: is the former name'],
+    [{ pod: { priority: '1000' } }, 'pod.priority: expected a whole number'],
+    [{ pod: { tolerations: [{ key: 'a', efect: 'NoSchedule' }] } }, 'pod.tolerations[0].efect: unknown field'],
     [{ nodes: [{ kind: 'Node', metadata: { name: 'a' } }] }, 'nodes[0].status: add allocatable'],
     [{ nodes: 'NAME   STATUS\nworker   Ready' }, 'Use kubectl get -o yaml'],
     [{ nodes: [{ ...createNode('a'), taints: [] }] }, 'nodes[0].taints: unknown field'],
@@ -174,8 +164,7 @@ describe('errors', () => {
     [{ pods: createMany(301, name => createPod(name, { nodeName: 'node-1' })) }, 'pods: expected at most 300'],
     [{ pods: '#'.repeat(2_000_001) }, 'pods: the YAML is larger than 2 MB'],
   ])('has a path and a fix for input %#', (input, message) => {
-    // The fallback for released input must not hide the error.
-    const read = () => migrateSceneInput({ name: 'scheduler-decision', read: readSchedulingInput }, input)
+    const read = () => readSchedulingInput(input)
 
     expect(read).toThrow(SceneInputError)
     expect(read).toThrow(message)

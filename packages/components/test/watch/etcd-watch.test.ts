@@ -1,12 +1,11 @@
 import type { WatchChart } from '#scenes/frames'
 import { expect, it } from 'vitest'
-import { Document } from 'yaml'
 import { readMessages } from '#client/catalogs'
 import { createTranslator } from '#client/translate'
 import { playScene } from '#scenes/play'
 import { limitToOwnPart, markOwnCaptions } from '#scenes/slide'
 import { resolveControlsOptions } from '../../src/controls/resolve-controls-options.ts'
-import { drawPortraitScene, drawScene } from '../../src/draw-scene.ts'
+import { drawScene } from '../../src/draw-scene.ts'
 import { getTagInput } from '../../src/scene-tags.ts'
 import { simulateInBrowser } from '../../src/simulate-in-browser.ts'
 import scene from '../../src/watch/etcd-watch.ts'
@@ -60,28 +59,13 @@ it.each(['en', 'fr'])('opens with the close-up, and names the kubelets from then
   expect(listStepsWith('kubelet')).toEqual([2, 3, 4, 5])
 })
 
-it.each([
-  ['created', 0],
-  ['cached', 1],
-])('keeps the released steps if a locale file rewords %s', (key, step) => {
-  const catalog = new Document(readMessages('en'))
-  catalog.setIn(['scenes', 'etcd-watch', 'captions', key], 'Mine, about {pod}.')
-  const translate = createTranslator('de', catalog.toJS())
-
-  for (const drawings of [drawScene(frames, translate), drawPortraitScene(frames, translate).drawings]) {
-    expect(drawings[step]!.caption).toBe('Mine, about B.')
-    expect(drawings[0]!.altText).toContain('create pod/B')
-    expect(drawings[1]!.altText).toBe(`etcd PUT ${created} → api.`)
-  }
-})
-
 const captioned = { scene: scene.name, input: markOwnCaptions(scene.name, undefined, ['Mine']) }
 
 it.each([
   ['the tag', getTagInput('EtcdWatch', { captions: ['Mine'] }), 6],
   ['the whole sequence', captioned.input, 14],
   ['its own part of the sequence', limitToOwnPart(captioned, [{ scene: 'watch-breaks' }]).input, 6],
-])('keeps the released steps and the controls for the captions of %s', async (_, input, count) => {
+])('opens with the write, and keeps the controls, for the captions of %s', async (_, input, count) => {
   const data = await simulateInBrowser({ name: scene.name, input, language: 'en' }, readMessages('en'))
 
   expect(data).toHaveProperty('steps.length', count)

@@ -1,8 +1,6 @@
 // @module-tag slow
 import type { WatchPanelsChart } from '#scenes/frames'
 import { expect, it } from 'vitest'
-import { readMessages } from '#client/catalogs'
-import { createTranslator } from '#client/translate'
 import { prepareAndPlay } from '#scenes/play'
 import { measureText } from '#scenes/shapes'
 import { VIEW_SIZE } from '#scenes/size'
@@ -87,15 +85,6 @@ it('gives objects their article in French', async () => {
 
   expect(captions.join()).toContain('crée le pod D.')
   expect(captions.join()).not.toMatch(/\bde les? /)
-})
-
-it('gives no article to the object of a released French message', async () => {
-  const messages = structuredClone(readMessages('fr')) as any
-  messages.scene.watch.writes.created = 'Création de {object}.'
-  const translate = createTranslator('fr', messages)
-  const frames = await prepareAndPlay(scene, WATCH_EXAMPLES.heal)
-
-  expect(frames.map(({ caption }) => translate(caption)).join()).toContain('Création de pod D.')
 })
 
 it('keeps the last step’s own caption for an author who has written the others', async () => {

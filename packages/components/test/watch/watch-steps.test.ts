@@ -85,7 +85,7 @@ describe('a rolling update', () => {
   })
 })
 
-// These are the numbers of 0.9.0. An author's `captions` rely on them.
+// An author's `captions` rely on these numbers.
 it.each([
   ['kubectl set image deployment/tea nginx=nginx:1.28', [{ resource: 'deployments' }], 2],
   ['kubectl set image deployment/tea nginx=nginx:1.28', [{ resource: 'replicasets' }, { offline: [1] }], 6],

@@ -2,13 +2,19 @@
 import type { NodeSilence } from '../time-since-heartbeat.ts'
 import type { FormatMessage } from './i18n.ts'
 import { computed } from 'vue'
-import { formatDuration } from '#scenes/cluster-parts'
 
 /** A compact version of the scene's timer, since the control plane switches take its original place. */
 const props = defineProps<{ silence: NodeSilence; t: FormatMessage }>()
 
 const end = computed(() => Math.max(...props.silence.marks))
 const toPercent = (seconds: number) => `${Math.min(100, (seconds / end.value) * 100)}%`
+
+/** Formats as `40 s` or `5 min 50 s`. The units are the same in all languages. */
+function formatDuration(seconds: number): string {
+  const minutes = Math.floor(seconds / 60)
+  const rest = seconds % 60
+  return [minutes && `${minutes} min`, (rest || !minutes) && `${rest} s`].filter(Boolean).join(' ')
+}
 </script>
 
 <template>

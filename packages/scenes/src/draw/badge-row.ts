@@ -7,7 +7,7 @@ import type { SceneLayout } from './layout.ts'
 import type { Box } from './shapes.ts'
 import { writers } from '../frames/program-by-writer.ts'
 import { alignRow } from './align-row.ts'
-import { listBadgeWidths, REMARK_HEIGHT, wrapBadgeName } from './component-badges.ts'
+import { listBadgeWidths, wrapBadgeName } from './component-badges.ts'
 import { listParticipants } from './message-order.ts'
 import { getBoundingBox } from './shapes.ts'
 import { measureText } from './text-metrics.ts'
@@ -57,6 +57,7 @@ const KUBECTL_EXTRA_WIDTH = 14
 /** Margin of kube-controller-manager's area around its controllers. */
 const GROUP_MARGIN = 6
 const GROUP_NAME_PADDING = 8
+const GROUP_NAME_HEIGHT = 24
 const CLOUD: Badge = { id: 'cloud', lines: [], w: 180, ideal: VIEW_SIZE.width * 0.35 }
 
 /** Places component badges in a fixed order, each near the objects it touches. The cloud shares their row. */
@@ -118,8 +119,8 @@ function canGroupControllers(frames: readonly LocalizedFrame[], rowTop: number):
   const actors = frames.flatMap(frame => frame.actors ?? [])
   const hasControllers = actors.some(actor => isController(actor.id))
   const hasManagerBadge = actors.some(actor => actor.id === MANAGER)
-  // The manager's name needs the line above the badges, which remarks use too.
-  const hasRoomForName = rowTop >= REMARK_HEIGHT && !actors.some(actor => actor.label)
+  // The manager's name needs the line above the badges.
+  const hasRoomForName = rowTop >= GROUP_NAME_HEIGHT
 
   return hasControllers && !hasManagerBadge && hasRoomForName
 }

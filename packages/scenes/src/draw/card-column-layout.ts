@@ -3,7 +3,7 @@ import type { LocalizedFrame } from './drawing-pieces.ts'
 import type { Localized } from './localize.ts'
 import type { Box } from './shapes.ts'
 import { alignRow } from './align-row.ts'
-import { getCardWidth, REQUESTS_WIDTH } from './object-cards.ts'
+import { getCardWidth } from './object-cards.ts'
 import { podRadius } from './pods.ts'
 
 /** Display order, from desired state to running workload. Other kinds go before the pods. */
@@ -53,10 +53,7 @@ export function listHangingPods(frames: readonly LocalizedFrame[]): Map<string, 
 }
 
 function getRequiredWidth(card: Localized<Card>, pods: number, isFlat: boolean): number {
-  return Math.max(
-    getCardWidth(card, isFlat) + (card.asks ? REQUESTS_WIDTH : 0),
-    pods ? (pods - 1) * podStep + 2 * podRadius + 8 : 0,
-  )
+  return Math.max(getCardWidth(card, isFlat), pods ? (pods - 1) * podStep + 2 * podRadius + 8 : 0)
 }
 
 /**

@@ -9,15 +9,15 @@ import type { SceneLayout } from './layout.ts'
 import type { Localized } from './localize.ts'
 import type { TimedMessage } from './message-order.ts'
 import type { ExtrasRenderer } from './optional-elements.ts'
-import { drawBadge, drawControllerManager, drawRemark, getBadgeWidth } from './component-badges.ts'
+import { drawBadge, drawControllerManager, getBadgeWidth } from './component-badges.ts'
 import { createPiece, renderPieces } from './drawing-pieces.ts'
 import { PieceCanvas } from './internals/piece-canvas.ts'
 import { getLabelWidth } from './message-lines.ts'
-import { assignTurns, isSentBy, isSentToKubelet, listActiveIds, toIdList } from './message-order.ts'
+import { assignTurns, isSentBy, listActiveIds, toIdList } from './message-order.ts'
 import { drawMessageLines } from './message-routing.ts'
 import { drawNodeWithContents } from './node-contents.ts'
 import { drawSchedulerVerdicts } from './node-outline.ts'
-import { cardHeight, drawCard, REQUESTS_WIDTH } from './object-cards.ts'
+import { cardHeight, drawCard } from './object-cards.ts'
 import { drawExtras } from './optional-elements.ts'
 import { drawPod, podRadius } from './pods.ts'
 import { apiServerFill, createRect, createSymbol, createText, getColour, layOutServerName, paper } from './shapes.ts'
@@ -88,20 +88,18 @@ export function drawApiServer({ apiServer, name }: Pick<SceneLayout, 'apiServer'
 }
 
 function addCards(canvas: PieceCanvas, cards: readonly Localized<Card>[], { layout, messages }: ClusterStep): void {
-  // Lines to a kubelet leave a card downwards. Others may leave sideways if badges sit on the API server's edge.
-  const sides = layout.stage.badge.onEdge === true && !messages.some(isSentToKubelet)
   const watchEvents = messages.filter(message => message.kind === 'wakes')
   const eventSourceIds = new Set(watchEvents.flatMap(event => toIdList(event.from)))
 
   // A deleted object has no card in this step, but can still be a message's source.
-  for (const [id, box] of layout.cards) canvas.ends.set(id, { ...box, sides })
+  for (const [id, box] of layout.cards) canvas.ends.set(id, box)
 
   for (const card of cards) {
     const box = layout.cards.get(card.id)!
     const isFlat = box.h === cardHeight.flat
-    const piece = drawCard(card, box, isFlat, { unit: layout.unit, isEventSource: eventSourceIds.has(card.id) })
+    const piece = drawCard(card, box, isFlat, { isEventSource: eventSourceIds.has(card.id) })
 
-    canvas.add({ ...piece, ground: apiServerFill }, { sides, foot: card.asks && box.w - REQUESTS_WIDTH })
+    canvas.add({ ...piece, ground: apiServerFill })
     canvas.obstacles.push(box)
     addHangingPods(canvas, card, layout)
   }
@@ -149,8 +147,7 @@ function drawProbe({ layout, messages, viewWidth, translate }: ClusterStep): Pro
 }
 
 function addBadges(canvas: PieceCanvas, actors: readonly Localized<Actor>[], step: ClusterStep): void {
-  const { badges, controllerGroup, stage: preset } = step.layout
-  const isOnEdge = preset.badge.onEdge === true
+  const { badges, controllerGroup } = step.layout
   const activeBadgeIds = step.activeIds.filter(id => badges.has(id as Writer))
 
   if (controllerGroup) canvas.pieces.push(drawControllerManager(controllerGroup))
@@ -158,13 +155,10 @@ function addBadges(canvas: PieceCanvas, actors: readonly Localized<Actor>[], ste
   for (const actor of actors) {
     const { place: box, lines } = badges.get(actor.id)!
     const state = getBadgeState(actor, activeBadgeIds)
-    const badge = drawBadge(actor.id, lines, box, { state, boxed: isOnEdge || controllerGroup !== undefined })
+    const badge = drawBadge(actor.id, lines, box, { state, boxed: controllerGroup !== undefined })
 
-    canvas.add(badge, { sides: !isOnEdge })
+    canvas.add(badge, { sides: true })
     canvas.obstacles.push(badge)
-
-    const isActive = state === 'writes' || state === 'was'
-    if (isActive && actor.label !== undefined) canvas.add(drawRemark(actor.id, actor.label, box, step.viewWidth))
   }
 }
 

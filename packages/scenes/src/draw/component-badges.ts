@@ -27,9 +27,6 @@ export interface BadgeStyle {
   named?: boolean
 }
 
-/** Room for a remark above a badge, in px. */
-export const REMARK_HEIGHT = 24
-
 const lineHeight = 18.5
 /** Width of the symbol and its gap, in px. */
 const lead = 23
@@ -129,18 +126,6 @@ export function drawBadge(
     ],
     boxed || state === 'stopped' ? undefined : paper,
   )
-}
-
-/** Draws a component's remark above its badge, or beside it at the top of the view. `width` is the view's. */
-export function drawRemark(writer: Writer, text: string, badge: Box, width: number): Piece {
-  const w = Math.ceil(measureText(text))
-  const isAbove = badge.y >= REMARK_HEIGHT - 4
-  const beside = badge.x + badge.w + 8 + w <= width ? badge.x + badge.w + 8 : badge.x - 8 - w
-  const x = Math.max(0, Math.min(width - w, isAbove ? round(badge.x + (badge.w - w) / 2) : beside))
-  const y = isAbove ? badge.y - REMARK_HEIGHT : badge.y + (badge.h - REMARK_HEIGHT) / 2
-  return createPiece(`${writer}/remark`, { x, y, w, h: REMARK_HEIGHT - 2 }, [
-    createText(x, y + 17, text, { fill: getColour(writer), weight: 650 }),
-  ])
 }
 
 /** Draws kube-controller-manager as a tinted area behind its controllers' badges. */

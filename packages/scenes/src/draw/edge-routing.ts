@@ -21,8 +21,6 @@ export interface Endpoint extends Box {
   sides?: boolean
   /** Distance above and below it that trunks must avoid, in px. */
   air?: number
-  /** Vertical lines only attach within this width, in px. */
-  foot?: number
   /** How far a line extends into the box, in px. Nodes are open at the top. */
   depth?: number
   /** Outgoing lines start at a wall, so that they don't seem to come from its contents. */
@@ -203,12 +201,7 @@ function routeOverTrunk(from: readonly Endpoint[], to: readonly Endpoint[]): Bar
 /** Routes one straight line between two aligned boxes. */
 function routeStraight([a, ...more]: readonly Endpoint[], [b, ...others]: readonly Endpoint[]): BareRoute[] {
   if (!a || !b || more.length || others.length) return []
-  const across = sampleOverlap(
-    a.x + inset,
-    a.x + getUsableWidth(a) - inset,
-    b.x + inset,
-    b.x + getUsableWidth(b) - inset,
-  )
+  const across = sampleOverlap(a.x + inset, a.x + a.w - inset, b.x + inset, b.x + b.w - inset)
   const down = sampleOverlap(a.y + 8, a.y + a.h - 8, b.y + 8, b.y + b.h - 8)
   const isBelow = b.y >= a.y + a.h
   const isRight = b.x >= a.x + a.w
@@ -298,13 +291,9 @@ function getStartPort(end: Endpoint, share: number, side: 'top' | 'bottom'): Poi
 }
 
 function getPort(end: Endpoint, share: number, side: 'top' | 'bottom'): Point {
-  const w = getUsableWidth(end)
+  const w = end.w
   const x = end.x + Math.min(Math.max(w * share, inset), w - inset)
   return [x, side === 'top' ? getTop(end) : getBottom(end)]
-}
-
-function getUsableWidth({ w, foot = w }: Endpoint): number {
-  return foot
 }
 
 function getTop(end: Endpoint): number {

@@ -2,8 +2,8 @@ import type { LocalizedFrame } from './drawing-pieces.ts'
 
 /** Vertical division of the view, in px from its top. */
 export interface LayoutPreset {
-  /** Component badges. `onEdge` puts them on the API server's border instead of in their own row. */
-  badge: { top: number; height: 32 | 34 | 44 | 50 | 64; onEdge?: boolean }
+  /** Component badges. */
+  badge: { top: number; height: 32 | 44 | 50 | 64 }
   apiServer: number
   /** Cards show kind and name on one line. */
   isFlat: boolean
@@ -23,13 +23,6 @@ const PRESETS = {
   },
   /** Node heights show CPU capacity. */
   sizes: { badge: { top: 26, height: 50 }, apiServer: 126, isFlat: true, node: { top: 208, floor: 336, width: 126 } },
-  /** Like `sizes`, with a scheduler verdict under each node. */
-  verdicts: {
-    badge: { top: 9, height: 34, onEdge: true },
-    apiServer: 26,
-    isFlat: true,
-    node: { top: 112, floor: 298, width: 140 },
-  },
   /** Visitor traffic enters at the bottom of the nodes. */
   visitors: {
     badge: { top: 0, height: 32 },
@@ -51,6 +44,6 @@ const PRESETS = {
 export function selectLayoutPreset(frames: readonly LocalizedFrame[]): LayoutPreset {
   const nodes = frames.flatMap(({ nodes = [] }) => nodes)
   if (nodes.some(({ kernel }) => kernel)) return frames.some(({ cloud }) => cloud) ? PRESETS.cloud : PRESETS.visitors
-  if (nodes.some(({ capacity }) => capacity)) return nodes.some(({ note }) => note) ? PRESETS.verdicts : PRESETS.sizes
+  if (nodes.some(({ capacity }) => capacity)) return PRESETS.sizes
   return PRESETS.cards
 }

@@ -37,9 +37,6 @@ export interface SceneLayout {
   hasRoom: boolean
 }
 
-/** Width of a node's memory bar, in px. */
-export const memoryWidth = 52
-
 /** How many named nodes fit side by side. */
 export const MAX_NODES = 8
 
@@ -100,13 +97,11 @@ export function layOutNodes(
   const step = pitch
     ? Math.min(pitch, (VIEW_SIZE.width - 6) / found.size)
     : (VIEW_SIZE.width + 24) / Math.max(found.size, 3)
-  // Reserve room for the memory bar from the first step.
-  const beside = frames.some(({ nodes = [] }) => nodes.some(({ capacity }) => capacity?.shows)) ? memoryWidth + 4 : 0
   const room = pitch ? step : step - 24
   const start = pitch ? VIEW_SIZE.width - 6 - found.size * step : 0
   return new Map(
     [...found.values()].map(({ id, capacity }, at) => {
-      const w = Math.min(width, pitch ? room - 12 : room - beside)
+      const w = Math.min(width, pitch ? room - 12 : room)
       const h = unit && capacity ? capacity.cpu * unit : floor - top
       return [id, { x: Math.round(start + at * step + (room - w) / 2), y: floor - h, w, h }]
     }),

@@ -7,7 +7,6 @@ import type { LayoutPreset } from './layout-presets.ts'
 import type { SceneLayout } from './layout.ts'
 import type { Localized } from './localize.ts'
 import type { Box } from './shapes.ts'
-import { drawNodeMemory } from '../compat/index.ts'
 import { createPiece } from './drawing-pieces.ts'
 import { getPodArea } from './layout.ts'
 import { isSentToKubelet, toIdList } from './message-order.ts'
@@ -15,7 +14,7 @@ import { addNodeNetworking, getKernelHeight, hasNarrowNodes } from './node-netwo
 import { drawNodeOutline } from './node-outline.ts'
 import { drawNodePods } from './node-pods.ts'
 import { drawPodBlock } from './pods.ts'
-import { createCross, createRect, createText, paper, red } from './shapes.ts'
+import { createText, paper, red } from './shapes.ts'
 import { measureText } from './text-metrics.ts'
 
 // Lengths are in px.
@@ -28,8 +27,6 @@ const DEFAULT_LINE_DEPTH = 5
 const CLEARANCE = { side: 12, top: 20 }
 /** In a narrow node, pods are on the right, below kube-proxy. */
 const NARROW_POD_AREA = { top: 40, width: 74 }
-/** The gap between a tainted node and the pod that it rejects. */
-const REJECTED_POD_GAP = 10
 /** In narrower nodes, the blocks of running pods are paler. */
 const WIDE_NODE_WIDTH = 140
 
@@ -71,12 +68,7 @@ function getNodeEndpoint(node: Localized<Node>, box: Box, { stage, unit }: Scene
 }
 
 function getRequestedCpu(node: Localized<Node>): number {
-  const shownCpu = (node.pods ?? []).reduce((sum, pod) => sum + (pod.asks?.cpu ?? 0), 0)
-  return getHiddenPodsCpu(node) + shownCpu
-}
-
-function getHiddenPodsCpu(node: Localized<Node>): number {
-  return node.capacity?.used?.cpu ?? 0
+  return (node.pods ?? []).reduce((sum, pod) => sum + (pod.asks?.cpu ?? 0), 0)
 }
 
 /** Keeps lines off the name below a node. Only messages to its kubelet end there. */
@@ -147,32 +139,14 @@ function addResourceRequests(canvas: PieceCanvas, node: Localized<Node>, box: Bo
   const { stage: preset, unit: pxPerCpu } = step.layout
   if (!pxPerCpu) return
 
-  let stackTop = box.y + box.h - getHiddenPodsCpu(node) * pxPerCpu
+  let stackTop = box.y + box.h
 
   for (const pod of node.pods ?? []) {
     if (!pod.asks) continue
 
     const height = pod.asks.cpu * pxPerCpu
     stackTop -= height
-    const top = pod.state === 'kept-out' ? box.y - REJECTED_POD_GAP - height : stackTop
 
-    canvas.add(drawPodBlock(pod, { ...box, y: top, h: height }, preset.node.width < WIDE_NODE_WIDTH))
-    if (pod.state === 'over') canvas.add(drawOverflow(node.id, box, top))
-    if (pod.state === 'kept-out') canvas.add(drawTaintCross(node.id, box))
+    canvas.add(drawPodBlock(pod, { ...box, y: stackTop, h: height }, preset.node.width < WIDE_NODE_WIDTH))
   }
-
-  if (node.capacity?.shows) canvas.add(drawNodeMemory(node, box, pxPerCpu, step.translate))
-}
-
-/** Outlines the part of a pod that exceeds the node's capacity. */
-function drawOverflow(nodeId: string, { x, y: nodeTop, w }: Box, podTop: number): Piece {
-  const h = nodeTop - podTop
-  const outline = createRect(x, podTop, w, h, { r: 3, stroke: red, width: 4 })
-
-  return createPiece(`${nodeId}/over`, { x, y: podTop, w, h }, [outline, createCross(x + w, podTop)])
-}
-
-function drawTaintCross(nodeId: string, { x, y, w }: Box): Piece {
-  const right = x + w
-  return createPiece(`${nodeId}/lid`, { x: right - 4, y: y - 16, w: 22, h: 22 }, createCross(right + 9, y - 5))
 }

@@ -37,7 +37,7 @@ export interface NodeStyle {
   hasBareName?: boolean
 }
 
-/** Room below a node for its name and a note. */
+/** Room below a node for its name. */
 export const nameHeight = 30
 
 /** Narrower nodes have small names, so that “node-1” isn't larger than “node-2” beside it. In px. */
@@ -74,22 +74,16 @@ export function drawNodeOutline(
   const marks: Shape[] = []
   for (let at = unit ?? h; at < h - 1; at += unit ?? h)
     marks.push(createPath(`M${x} ${floor - at}h${w}`, { stroke: faint, width: 1.5 }))
-  const { used: { cpu: used = 0 } = {}, usedAs } = node.capacity ?? {}
-  const keepsOut = node.pods?.some(({ state }) => state === 'kept-out')
   return createPiece(node.id, { x: x - 4, y, w: w + 8, h: h + nameHeight }, [
     marks,
-    ...(used && unit ? [createRect(x, floor - used * unit, w, used * unit, { r: 0, fill: faint })] : []),
-    ...(used && unit && usedAs && used * unit > 22
-      ? [createText(x + w / 2, round(floor - (used * unit) / 2 + 6.3), usedAs, { anchor: 'middle', fill: ink })]
-      : []),
     createPath(`M${x - 2} ${y}V${floor + 2}H${x + w + 2}V${y}`, {
       stroke: hue,
       width: 4,
       cap: 'butt',
       ...(isStopped && { dash: '9 6' }),
     }),
-    ...(node.taint ? [createRect(x - 9, y - 10, w + 18, 10, { r: 3, fill: keepsOut ? red : isOut ? edge : ink })] : []),
-    ...(node.taint && !node.pods?.length && h - used * (unit ?? 0) >= 30 ? drawTaintLabel(place) : []),
+    ...(node.taint ? [createRect(x - 9, y - 10, w + 18, 10, { r: 3, fill: isOut ? edge : ink })] : []),
+    ...(node.taint && !node.pods?.length && h >= 30 ? drawTaintLabel(place) : []),
     ...(acts ? [createRect(left - 8, base - 18, width + 16, 25, { r: 6, fill: getColour('kubelet') })] : []),
     ...(isStopped
       ? createCross(left + 8, base - 6)
@@ -100,37 +94,17 @@ export function drawNodeOutline(
   ])
 }
 
-/**
- * Draws the scheduler's verdicts: a cross beside a node's name and a note below. They form a separate piece, since the
- * nodes don't change.
- */
+/** Draws a cross beside the name of each node that refuses a pod, as a separate piece, since the nodes don't change. */
 export function drawSchedulerVerdicts(nodes: readonly Localized<Node>[], places: ReadonlyMap<string, Box>): Piece[] {
-  const judged = nodes.filter(({ refuses, note }) => refuses || note)
-  if (!judged.length) return []
-  return [
-    createPiece(
-      'verdicts',
-      getBoundingBox(judged.map(({ id }) => places.get(id)!)),
-      judged.flatMap(node => {
-        const place = places.get(node.id)!
-        const { left, base } = layOutNodeName(node, place)
-        const { text = '', state = 'none' } = node.note ?? {}
-        return [
-          // It covers the kubelet's symbol. After the name, it would be as close to the next node.
-          ...(node.refuses ? createCross(left + 8, base - 6) : []),
-          ...(text
-            ? [
-                createText(place.x + place.w / 2, base + 24, text, {
-                  anchor: 'middle',
-                  weight: state === 'none' ? 500 : 700,
-                  fill: { good: ink, bad: red, none: soft }[state],
-                }),
-              ]
-            : []),
-        ]
-      }),
-    ),
-  ]
+  const refusing = nodes.filter(node => node.refuses)
+  if (refusing.length === 0) return []
+
+  // A cross covers the kubelet's symbol. After the name, it would be as close to the next node.
+  const crosses = refusing.flatMap(node => {
+    const { left, base } = layOutNodeName(node, places.get(node.id)!)
+    return createCross(left + 8, base - 6)
+  })
+  return [createPiece('verdicts', getBoundingBox(refusing.map(({ id }) => places.get(id)!)), crosses)]
 }
 
 /** How many endpoint symbols fit side by side. */

@@ -1,4 +1,4 @@
-import type { Amounts, Card } from '../frames/frame-parts.ts'
+import type { Card } from '../frames/frame-parts.ts'
 import type { Piece } from './drawing-pieces.ts'
 import type { Localized } from './localize.ts'
 import type { Box, Shape } from './shapes.ts'
@@ -18,8 +18,6 @@ import {
 import { measureText } from './text-metrics.ts'
 
 interface CardOptions {
-  /** px per CPU, for a pod's resource requests. */
-  unit?: number
   /** Whether a watch event starts at the card. */
   isEventSource?: boolean
   /** Font size of a flat card, in px. */
@@ -27,7 +25,6 @@ interface CardOptions {
 }
 
 interface CardLayout {
-  /** Without the resource requests beside the card. */
   box: Box
   isFlat: boolean
   /** The tag (`Card.also`) doesn't fit beside the field, so it takes the name's line and the name moves up. */
@@ -38,8 +35,6 @@ interface CardLayout {
 // Lengths are in px.
 /** A tall card has kind, name and field on separate lines. A flat one has kind and name on one. */
 export const cardHeight = { tall: 82, flat: 54 } as const
-/** Room beside a pod's card for its resource requests. */
-export const REQUESTS_WIDTH = 220
 
 const PADDING = 10
 /** Between two texts on one line. */
@@ -62,11 +57,10 @@ const WEIGHT = { normal: 500, semibold: 650, bold: 700 }
 const MIN_TEXT_SCALE = 0.89
 
 /** Draws an API object: its kind, its name and one key field, highlighted in the writer's colour if it just changed. */
-export function drawCard(card: Localized<Card>, bounds: Box, isFlat: boolean, options: CardOptions = {}): Piece {
-  if (card.label) return drawStack(card, bounds, isFlat)
+export function drawCard(card: Localized<Card>, box: Box, isFlat: boolean, options: CardOptions = {}): Piece {
+  if (card.label) return drawStack(card, box, isFlat)
 
-  const { unit = 0, isEventSource = false, flatSize = FONT_SIZE.normal } = options
-  const box = card.asks ? { ...bounds, w: bounds.w - REQUESTS_WIDTH } : bounds
+  const { isEventSource = false, flatSize = FONT_SIZE.normal } = options
   const layout: CardLayout = {
     box,
     isFlat,
@@ -75,8 +69,7 @@ export function drawCard(card: Localized<Card>, bounds: Box, isFlat: boolean, op
   }
   const fill = card.state === 'deleting' ? raised : paper
 
-  return createPiece(card.id, bounds, [
-    card.asks ? drawRequests(card.asks, box, unit) : [],
+  return createPiece(card.id, box, [
     createRect(box.x, box.y, box.w, box.h, { fill, ...getBorder(card, isEventSource) }),
     drawFooterHighlight(card, box, isFlat),
     drawTitle(card, layout),
@@ -202,25 +195,6 @@ function drawTag({ field, also: tag, by }: Localized<Card>, { box, isFlat, isTag
 /** A path, because some outputs embed only the fonts' Latin subset, which has no ≠. */
 function drawNotEqualSign(right: number, baseline: number): Shape {
   return createPath(`M${right - 15} ${baseline - 9}h13m0 6h-13m3 6l7 -18`, { stroke: ink, width: 2.5 })
-}
-
-/** Draws a pod's requests beside its card, as blocks on the nodes' scale. */
-function drawRequests({ cpu, memory }: Amounts, { x, y, w, h }: Box, pxPerCpu: number): Shape[] {
-  const left = x + w
-  const blockStyle = { fill: paper, stroke: ink, width: 2 }
-  const labelStyle = { anchor: 'middle', weight: WEIGHT.semibold } as const
-  const panel = createRect(left - 12, y + 4, REQUESTS_WIDTH + 12, h - 8, { fill: paper, stroke: edge, width: 1 })
-
-  const centreY = y + h / 2
-  const cpuHeight = cpu * pxPerCpu
-  const cpuBlock = createRect(left + 9, centreY - cpuHeight / 2 + 1, 138, cpuHeight - 2, { r: 3, ...blockStyle })
-  const cpuLabel = createText(left + 78, centreY + 6.5, `${cpu} CPU`, labelStyle)
-  if (!memory) return [panel, cpuBlock, cpuLabel]
-
-  const memoryHeight = Math.max(8, (memory * pxPerCpu) / 2)
-  const memoryBlock = createRect(left + 158, y + h - PADDING - memoryHeight, 50, memoryHeight, { r: 2, ...blockStyle })
-  const memoryLabel = createText(left + 183, y + h - 16 - memoryHeight, `${memory} GiB`, labelStyle)
-  return [panel, cpuBlock, cpuLabel, memoryBlock, memoryLabel]
 }
 
 /** Draws objects of one kind that don't fit side by side, as a count and a summary. */

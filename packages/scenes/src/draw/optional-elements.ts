@@ -1,12 +1,11 @@
 import type { Translate } from '#client/translate'
-import type { Clock, Figure } from '../frames/frame.ts'
+import type { Figure } from '../frames/frame.ts'
 import type { Writer } from '../frames/program-by-writer.ts'
 import type { LocalizedFrame, Piece } from './drawing-pieces.ts'
 import type { AddPiece } from './edge-routing.ts'
 import type { SceneLayout } from './layout.ts'
 import type { Localized } from './localize.ts'
 import type { Box } from './shapes.ts'
-import { drawScoreLegend, drawScoreTable } from '../compat/index.ts'
 import { drawBadge } from './component-badges.ts'
 import { createPiece } from './drawing-pieces.ts'
 import { kernelHeights } from './node-outline.ts'
@@ -16,7 +15,6 @@ import {
   createSymbol,
   createText,
   edge,
-  faint,
   getActorId,
   getColour,
   ink,
@@ -30,7 +28,7 @@ import { VIEW_SIZE } from './view-size.ts'
 
 const floor = 336
 
-/** Draws a scene's optional elements, such as a clock, counters, visitors and error text. */
+/** Draws a scene's optional elements, such as counters, visitors and error text. */
 export type ExtrasRenderer = (
   frame: LocalizedFrame,
   layout: SceneLayout,
@@ -42,7 +40,6 @@ export type ExtrasRenderer = (
 /** The landscape layout. */
 export const drawExtras: ExtrasRenderer = (frame, layout, translate, put, obstacles) => {
   const left = Math.min(...[...layout.nodes.values()].map(({ x }) => x))
-  if (frame.clock) put(drawClock(frame.clock))
   frame.figures?.forEach((each, at) => put(drawFigure(each, at * 100)))
   if (frame.cloud && layout.cloud) {
     const { name, balancer } = frame.cloud
@@ -77,14 +74,9 @@ export const drawExtras: ExtrasRenderer = (frame, layout, translate, put, obstac
         : [0, floor + 28]
     put(drawVisitor(frame.visitor.name, x, y), { x, y, w: 32, h: 32, sides: true })
   }
-  if (frame.points) {
-    put(drawScoreTable(frame.points, translate, { x: 492, y: 112, w: 376, h: 236 }))
-    drawScoreLegend(frame, layout, translate).forEach(one => put(one))
-  }
   if (frame.message) put(drawStatusMessage(frame.message, layout))
   if (
     layout.stage.node.pitch === 124 &&
-    !frame.clock &&
     !frame.figures &&
     frame.nodes?.length &&
     left > 170 &&
@@ -193,45 +185,6 @@ export function drawVisitor(name: string, x: number, y: number, isBeside = false
     ],
     paper,
   )
-}
-
-/** Formats as `40 s` or `5 min 50 s`. The units are the same in all languages. */
-export function formatDuration(seconds: number): string {
-  const [minutes, rest] = [Math.floor(seconds / 60), seconds % 60]
-  return [minutes && `${minutes} min`, (rest || !minutes) && `${rest} s`].filter(Boolean).join(' ')
-}
-
-function drawClock({ label, seconds, marks, note }: Localized<Clock>): Piece {
-  const width = 300
-  const scale = width / Math.max(...marks)
-  let x = -3
-  const time = formatDuration(seconds)
-    .split(' ')
-    .map(part => {
-      const isNumber = /\d/.test(part)
-      const shape = createText(x, floor - 19, part, { size: isNumber ? 56 : 24, weight: isNumber ? 700 : 600 })
-      x += measureText(part, isNumber ? 54 : 24, 700) + (isNumber ? 6 : 10)
-      return shape
-    })
-  return createPiece('clock', { x: 0, y: floor - 92, w: width, h: 122 }, [
-    createText(0, floor - 76, label, { fill: soft }),
-    time,
-    createRect(0, floor - 6, width, 10, { r: 5, fill: faint }),
-    createRect(0, floor - 6, Math.max(10, Math.min(width, seconds * scale)), 10, { r: 5, fill: ink }),
-    ...(note ? [createText(x + 8, floor - 19, note, { weight: 650 })] : []),
-    ...marks.flatMap(mark => {
-      const at = mark * scale
-      const isNow = mark === seconds
-      return [
-        createPath(`M${Math.round(at)} ${floor - 10}v18`, { stroke: ink, width: 2.5, cap: 'butt' }),
-        createText(Math.round(at), floor + 27, formatDuration(mark), {
-          anchor: at > width - 40 ? 'end' : 'middle',
-          fill: isNow ? ink : soft,
-          weight: isNow ? 700 : 500,
-        }),
-      ]
-    }),
-  ])
 }
 
 function drawFigure({ id, label, value, bound }: Localized<Figure>, x: number): Piece {

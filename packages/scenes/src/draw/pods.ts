@@ -31,31 +31,13 @@ interface PodStyle {
 
 /** Styles by state, for hexagons and blocks. Dashed always means "doesn't exist yet". */
 export const POD_STYLES: Record<Pod['state'] | 'settled', PodStyle> = {
-  'starting': { fill: paper, stroke: getColour('kubelet'), text: getColour('kubelet'), dash: '6 5' },
-  'running': { fill: getColour('kubelet'), stroke: getColour('kubelet'), text: getColour('kubelet', 'on') },
-  'unready': { fill: getColour('kubelet', 'soft'), stroke: getColour('kubelet'), text: getColour('kubelet') },
-  'settled': { fill: getColour('kubelet', 'soft'), stroke: getColour('kubelet'), text: getColour('kubelet') },
-  'leaving': { fill: raised, stroke: edge, text: soft },
-  'dead': { fill: getColour('failure', 'soft'), stroke: red, text: red },
-  'tried': {
-    fill: getColour('kube-scheduler', 'soft'),
-    stroke: getColour('kube-scheduler'),
-    text: getColour('kube-scheduler'),
-    dash: '6 5',
-  },
-  'over': {
-    fill: getColour('kube-scheduler', 'soft'),
-    stroke: getColour('kube-scheduler'),
-    text: getColour('kube-scheduler'),
-    dash: '6 5',
-  },
-  'kept-out': {
-    fill: getColour('kube-scheduler', 'soft'),
-    stroke: getColour('kube-scheduler'),
-    text: getColour('kube-scheduler'),
-    dash: '6 5',
-  },
-  'promised': {
+  starting: { fill: paper, stroke: getColour('kubelet'), text: getColour('kubelet'), dash: '6 5' },
+  running: { fill: getColour('kubelet'), stroke: getColour('kubelet'), text: getColour('kubelet', 'on') },
+  unready: { fill: getColour('kubelet', 'soft'), stroke: getColour('kubelet'), text: getColour('kubelet') },
+  settled: { fill: getColour('kubelet', 'soft'), stroke: getColour('kubelet'), text: getColour('kubelet') },
+  leaving: { fill: raised, stroke: edge, text: soft },
+  dead: { fill: getColour('failure', 'soft'), stroke: red, text: red },
+  promised: {
     fill: getColour('kube-scheduler', 'soft'),
     stroke: getColour('kube-scheduler'),
     text: getColour('kube-scheduler'),

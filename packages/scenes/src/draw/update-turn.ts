@@ -4,8 +4,7 @@ import { getChangeTurn, isSentBy, isSentTo } from './message-order.ts'
 
 /** The turn after which an element of the cluster view updates, so that an effect never precedes its cause. */
 export function getUpdateTurn(id: string, frame: LocalizedFrame, messages: readonly TimedMessage[]): number {
-  // A remark follows its component, the status message its objects, and the desired state the last write.
-  if (id.endsWith('/remark')) return getChangeTurn([id.split('/')[0]!], messages)
+  // The status message follows its objects, and the desired state the last write.
   if (id === 'message') return Math.max(...frame.message!.cards.map(cardId => getChangeTurn([cardId], messages)))
   if (id === 'wanted') return getLastTurn(messages.filter(message => message.kind === 'writes'))
 

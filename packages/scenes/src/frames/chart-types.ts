@@ -1,10 +1,8 @@
 /** Charts: drawings made for one mechanism, with their own choreography. They replace the cluster view in a frame. */
-import type { PanelChart } from '../compat/index.ts'
-import type { Message } from './message-types.ts'
 import type { Writer } from './program-by-writer.ts'
 import type { RolloutChart } from './rollout-chart-types.ts'
 import type { SchedulingLabChart } from './scheduling-lab-types.ts'
-import type { Phrase, Text } from './text-types.ts'
+import type { Text } from './text-types.ts'
 import type { WatchPanelsChart } from './watch-panels-types.ts'
 import type { WorkloadChart } from './workload-chart-types.ts'
 
@@ -16,7 +14,6 @@ export type Chart =
   | NodeFailureChart
   | ServiceRulesChart
   | RolloutChart
-  | PanelChart
   | WorkloadChart
 
 /** A Service's three pods, each on its own node, and the kernel rules that pick among them. */
@@ -64,8 +61,6 @@ export interface WatchChart {
   fanOut?: { kubelets: number; etcdWatches: number }
   /** Shows only this watcher, with its HTTP request and response. */
   closeUp?: { watcher: string; request: string; status: string; speech: Text; remark: Text }
-  /** What this step showed up to 0.12.0. */
-  released?: { caption: Phrase; chart: Omit<WatchChart, 'released'>; messages: readonly Message[] }
 }
 
 /** The resource that a node is drawn with: the one that it is short of, if any. */
@@ -98,8 +93,6 @@ export interface Victims {
   /** Whether `names` lists all of them, some or none. */
   kind: 'named' | 'mixed' | 'unnamed'
   names: string
-  /** How much of the node's resource they request. Only scenes that list no `occupants` set it. */
-  requested?: number
   /** Why the node was ruled out before. */
   rejection?: Rejection
 }
@@ -165,14 +158,10 @@ export interface CandidateNode {
   cpu: number
   resource: NodeResource
   /** CPU, memory, each other resource that the pod requests, and the number of pods. */
-  resources?: readonly NodeResource[]
+  resources: readonly NodeResource[]
   taint?: NodeTaint
   /** It is only counted, because the chart has room for five nodes. */
   isHidden?: boolean
-  /** Not drawn. Scenes of 0.9.0 set it. */
-  topology?: string
-  /** Not drawn. Scenes of 0.9.0 set it. */
-  pods?: readonly string[]
   occupants?: readonly NodePod[]
   /** The names of the listed pods that its NoExecute taint evicts. */
   evicted?: readonly string[]
@@ -265,8 +254,6 @@ export interface SchedulingChart {
   pod: IncomingPod
   nodes: readonly CandidateNode[]
   podRules?: readonly PodRule[]
-  /** Scenes until 0.13.0 set it, instead of each node's `requiredLabels` and `preferredLabels`. */
-  labels?: LabelComparison
   /** The score plugins that give points. Empty if the scheduler skipped scoring. */
   plugins: readonly ScorePlugin[]
   /** Makes the chart brief: it has no table, and explains the choice by these scores. */
@@ -302,17 +289,11 @@ export interface NodeFailureChart {
     | 'scheduled'
     | 'running'
     | 'repaired'
-    | 'back'
-    | 'removed'
   node: string
   pod: string
   now: number
   /** `now` in the previous step. */
   previous: number
-  /** Not drawn: each stage has its component. */
-  actor: { id: Writer; note?: Text }
-  /** Not drawn. */
-  heartbeats?: readonly number[]
   /** The interval between renewals of the Lease. */
   period: number
   /** When the node controller sets the node's Ready condition. Known in advance, for the stopwatch. */
@@ -320,21 +301,15 @@ export interface NodeFailureChart {
   /** The node's Ready condition after that, and its NoExecute taint. */
   unreachable?: { status: string; taint: string; effect: string }
   tolerationSeconds: number
-  /** Not drawn. */
-  endpoints?: { before: string; after: string }
   /** The pods in a healthy node's Service rules once the step is over. */
-  backends?: readonly string[]
+  backends: readonly string[]
   /** The free CPUs that the replacement will take. */
-  spare?: { node: string; cpu: number }
+  spare: { node: string; cpu: number }
   /** The nodes without enough free CPUs for it. */
-  fullNodes?: readonly string[]
-  /** Defaults to the number of pods in the first frame. */
-  desiredReplicas?: number
+  fullNodes: readonly string[]
+  desiredReplicas: number
   /** When the power fails, in seconds after midnight. */
-  timeOfDay?: number
-  /** Not drawn. */
-  neighbours?: Readonly<Record<string, string>>
+  timeOfDay: number
   evictedAt?: number
   replacement?: { name: string; node?: string }
-  backAt?: number
 }

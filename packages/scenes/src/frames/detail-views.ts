@@ -116,6 +116,4 @@ export interface NodeDetailView {
   card: Card
   /** The sandbox gets its IP address before any container starts. */
   pod?: { name: string; address: string; container?: { name: string; state: Pod['state'] } }
-  /** What the kubelet does periodically on its own. */
-  habit?: Text
 }

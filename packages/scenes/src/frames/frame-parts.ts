@@ -33,8 +33,6 @@ export interface Card {
    * come and go.
    */
   pods?: readonly Pod[]
-  /** A pod's resource requests, drawn on the same scale as the nodes: CPU in cores, memory in GiB. */
-  asks?: Amounts
   /** The resourceVersion. */
   version?: number
   /** Set by the layout, not by scripts: when objects are stacked for lack of space, how many have each field value. */
@@ -42,18 +40,15 @@ export interface Card {
 }
 
 export interface Amounts {
+  /** In cores. */
   cpu: number
-  memory?: number
 }
 
-/**
- * A pod drawn inside a node. Scheduling states: `tried` is being evaluated, `promised` is bound but not started, `over`
- * doesn't fit, `kept-out` is excluded by a taint. `unready` runs but receives no traffic yet.
- */
+/** A pod drawn inside a node. `promised` is bound but not started. `unready` runs but receives no traffic yet. */
 export interface Pod {
   id: Id
   name: string
-  state: 'starting' | 'unready' | 'running' | 'leaving' | 'dead' | 'tried' | 'promised' | 'over' | 'kept-out'
+  state: 'starting' | 'unready' | 'running' | 'leaving' | 'dead' | 'promised'
   /** Resource requests, for scenes about capacity. */
   asks?: Amounts
   /** Tells old pods from new ones during a rollout: `v2`. */
@@ -70,23 +65,12 @@ export interface Node {
   /** `out`: filtered out by the scheduler. Kubelet activity is derived from the messages. */
   state?: 'stopped' | 'out'
   pods?: readonly Pod[]
-  /**
-   * If set, the node's height shows its CPU and pods are drawn as blocks. `used` is requested by pods that aren't
-   * shown.
-   */
-  capacity?: Amounts & {
-    used?: Amounts
-    /** Label of the used part: `promised`. */
-    usedAs?: Text
-    /** `memory` also shows the memory left after placing the pod. `change` adds what was free before. */
-    shows?: 'memory' | 'change'
-  }
+  /** If set, the node's height shows its CPU and pods are drawn as blocks. */
+  capacity?: Amounts
   /** A taint, drawn as a lid. */
   taint?: string
   /** The pod being scheduled doesn't fit. Drawn as a cross next to the name. */
   refuses?: boolean
-  /** A short label below the name: `fits`, `Insufficient cpu`. */
-  note?: { text: Text; state?: 'good' | 'bad' }
   /**
    * The kernel's Service rules. If set, kube-proxy is drawn in the node. `to` lists the backend pods, drawn instead of
    * the text.

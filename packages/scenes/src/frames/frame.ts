@@ -3,7 +3,6 @@
  * below. A script or a running cluster describes state and messages. The renderer computes positions and keeps them
  * stable between steps.
  */
-import type { ScoreTable, WatchFlowView } from '../compat/index.ts'
 import type { Chart } from './chart-types.ts'
 import type {
   ConflictView,
@@ -50,7 +49,7 @@ export interface FrameContent {
   nodes?: readonly Node[]
   /** At most three messages sent in this step, in order of arrival. */
   messages?: readonly Message[]
-  /** Elapsed time, for steps about waiting. */
+  /** The timer that interactive mode continues. */
   clock?: Clock
   /** One or two numbers with their bounds. */
   figures?: readonly Figure[]
@@ -66,15 +65,13 @@ export interface FrameContent {
   refusal?: { code?: string; words: string }
   /** A long status message on some objects, verbatim. The `important` part is highlighted. */
   message?: { cards: readonly Id[]; words: string; important?: string; by: Writer }
-  /** The scheduler's scores for the feasible nodes. */
-  points?: ScoreTable
   /**
    * For an audience question, the correct answer, worded like one of the slide's choices. The script must derive it by
    * running a copy of the cluster.
    */
   answer?: Text
   /** A detail view of one program or machine, drawn instead of the objects and nodes. */
-  inside?: EtcdLogView | WatchFlowView | RaftView | RequestStagesView | ConflictView | FanoutView | NodeDetailView
+  inside?: EtcdLogView | RaftView | RequestStagesView | ConflictView | FanoutView | NodeDetailView
   /** Drawn instead of everything above, which then only describes the view that interactive mode starts with. */
   chart?: Chart
 }
@@ -83,21 +80,16 @@ export interface Actor {
   id: Writer
   /** `works`: busy without sending anything. Writes are derived from the messages. */
   state?: 'works' | 'stopped'
-  /** A first-person remark next to its badge: “Evicting B”. */
-  label?: Text
 }
 
 export type { Message }
 
-/** Elapsed time, drawn as a large clock with a progress bar. */
+/** How long a node has been silent. */
 export interface Clock {
-  /** What is being timed: `node-2 silent for`. */
-  label: Text
+  node: Id
   seconds: number
   /** Deadlines in seconds. The last one is the end of the bar. */
   marks: readonly number[]
-  /** A remark such as `4 reports missing`. */
-  note?: Text
 }
 
 /** A large number with its bound: `ready 3, at least 3`. */
@@ -107,6 +99,3 @@ export interface Figure {
   value: number
   bound: Text
 }
-
-/** @public */
-export type { FrameContent as Board, SceneFrame as BoardFrame }

@@ -8,7 +8,7 @@ function dependsOnCaptions(scene: unknown, input: unknown = {}): boolean {
   return fields.includes('writes') || fields.every(field => field === 'part')
 }
 
-/** An author's captions go by position and may quote numbers, so their scene keeps the steps and numbers that it was released with. */
+/** An author's captions go by position and may quote numbers, so a scene that has them keeps fixed steps and numbers. */
 export function markOwnCaptions<Input>(scene: unknown, input: Input, captions: unknown): Input {
   return captions && dependsOnCaptions(scene, input) ? { ...input, ...MARK } : input
 }

@@ -145,7 +145,7 @@ const splitEndpoints = (text: string) => text.split(',')
 /** Expands a line to messages: pairwise if there are as many sources as targets, otherwise every combination. */
 function parseLine(line: string): { all: ExpectedMessage[]; kind: Message['kind']; from: Id[]; to: Id[] } {
   const [from, verb, to] = line.split(' ') as [string, Message['kind'] | 'notifies', string]
-  // Frames, and scripts for earlier releases, call a watch event `wakes`.
+  // Frames call a watch event `wakes`.
   const kind = verb === 'notifies' ? 'wakes' : verb
   const [starts, ends] = [splitEndpoints(from), splitEndpoints(to)]
   const pairs =

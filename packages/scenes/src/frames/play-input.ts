@@ -1,7 +1,6 @@
 import type { Chapter } from './play-chapter.ts'
 import type { Scene } from './scene.ts'
 import { listInputPaths } from '#formats/files'
-import { migrateSceneInput } from './migrate-input.ts'
 import { prepareAndPlay } from './play.ts'
 import { isReactiveScene } from './reactive-scenes.ts'
 import { SceneInputError } from './scene.ts'
@@ -21,9 +20,8 @@ function rejectPaths({ name }: Scene, input: unknown): void {
 export async function playInput(scene: Scene, input: unknown): Promise<Chapter> {
   try {
     rejectPaths(scene, input)
-    const { input: currentInput, notice } = migrateSceneInput(scene, input)
-    const frames = await prepareAndPlay(scene, currentInput)
-    return { name: scene.name, frames, isOwn: false, notice }
+    const frames = await prepareAndPlay(scene, input)
+    return { name: scene.name, frames, isOwn: false }
   } catch (error) {
     return toFailedChapter(scene, error)
   }

@@ -3,9 +3,8 @@ import type { SceneFrame } from './frame.ts'
 import type { Scene, Show } from './scene.ts'
 import type { Phrase } from './text-types.ts'
 import { serializeSimulation } from '#cluster/checkpoint'
-import { upgradeFrames } from '../compat/index.ts'
-import { migrateSceneInput } from './migrate-input.ts'
 import { findPrebuiltScene } from './prebuilt-scene.ts'
+import { omitSinglePart } from './scene-sequences.ts'
 import { SceneInputError } from './scene.ts'
 
 /** Prefix of the message keys that all scenes share. */
@@ -24,7 +23,7 @@ export function playScene<Input>(scene: Scene<Input>, rawInput?: unknown): reado
   const memo = frameCache.get(scene) ?? new Map<string, readonly SceneFrame[]>()
   frameCache.set(scene, memo)
   const key = JSON.stringify(rawInput) ?? ''
-  const frames = memo.get(key) ?? runScript(scene, scene.read(migrateSceneInput(scene, rawInput).input))
+  const frames = memo.get(key) ?? runScript(scene, scene.read(omitSinglePart(scene.name, rawInput)))
   memo.set(key, frames)
   return frames
 }
@@ -38,7 +37,7 @@ export async function prepareAndPlay<Input>(scene: Scene<Input>, rawInput?: unkn
   const variant = await scene.loadVariant?.(rawInput)
   if (variant) return prepareAndPlay(variant, rawInput)
 
-  const { input } = migrateSceneInput(scene, rawInput)
+  const input = omitSinglePart(scene.name, rawInput)
   if (!scene.prepare || input === undefined) return playScene(scene, input)
   return runScript(scene, await scene.prepare(scene.read(input)))
 }
@@ -67,23 +66,22 @@ export function runScript<Input>(
   input: Input,
   onCheckpoint?: (cluster: Simulation | undefined) => void,
 ): readonly SceneFrame[] {
-  const shown: SceneFrame[] = []
+  const frames: SceneFrame[] = []
   const show: Show = (caption, params, { time = 0, cluster, ...content }) => {
     onCheckpoint?.(cluster)
     const frame = {
-      index: shown.length,
+      index: frames.length,
       time,
       ...(cluster && { runs: true as const }),
-      ...((scene.printedSteps ?? scene.onPaper)?.includes(caption) && { isPrinted: true as const }),
+      ...(scene.printedSteps?.includes(caption) && { isPrinted: true as const }),
       caption: { key: `captions.${caption}`, params, messages: findMessages(scene, caption) },
       ...content,
     }
-    shown.push(cloneAsJson(prefixKeys(frame, scene.name)))
+    frames.push(cloneAsJson(prefixKeys(frame, scene.name)))
   }
   const warnings = new Set<string>()
   scene.script(input, show, (path, message) => warnings.add(path ? `${path}: ${message}` : message))
 
-  const frames = upgradeFrames(shown)
   const last = frames.at(-1)
   if (!last) throw new Error(`The scene ${scene.name} shows nothing: its script never called show().`)
   const messages = scene.captions && listTranslations(scene.captions, 'simplified')

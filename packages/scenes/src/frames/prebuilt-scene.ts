@@ -8,9 +8,3 @@ export type PrebuiltScene = { frames: readonly SceneFrame[] } | { problem: strin
 export function findPrebuiltScene(scene: string, input: unknown): PrebuiltScene | undefined {
   return isReactiveScene(scene) && isObject(input) ? (input.prebuilt as PrebuiltScene | undefined) : undefined
 }
-
-/**
- * The watch's props, and copies of its scene of 0.12.0, import this.
- * @public
- */
-export type { PrebuiltScene as PrebuiltWatch }

@@ -1,9 +1,6 @@
 /** The scenes that the browser can simulate, and the most steps that each can have. */
 const MAX_STEPS: Readonly<Record<string, number>> = { 'etcd-watch': 36, 'scheduler-decision': 11 }
 
-/** The most nodes that the input of `scheduler-decision` can have. */
-export const MAX_SCHEDULER_NODES = 50
-
 /** The most steps that `scheduler-decision` has with `commands`. */
 export const MAX_LAB_STEPS = 24
 

@@ -1,9 +1,10 @@
 import type { Chapter } from './play-chapter.ts'
 import { isCaptionedExample } from './mark-own-captions.ts'
+import { isReactiveScene } from './reactive-scenes.ts'
 
 /**
- * Sequences of scenes that were a single scene in earlier releases. Used alone, the old name plays the whole sequence.
- * If the deck also shows another scene of the sequence, each plays only its own part.
+ * Scenes that include another one. Used alone, the name plays the whole sequence. If the deck also shows another scene
+ * of the sequence, each plays only its own part.
  */
 const SEQUENCES: Readonly<Record<string, readonly string[]>> = {
   'node-lost': ['node-silent', 'node-lost'],
@@ -13,20 +14,6 @@ const SEQUENCES: Readonly<Record<string, readonly string[]>> = {
   'first-visit': ['first-visit', 'without-kube-proxy'],
   'load-balancer': ['load-balancer', 'node-deleted'],
 }
-
-/** Steps of earlier releases that are gone, and the steps that replace them, closest first. Links may name them. */
-const MOVED_STEPS: Readonly<Record<string, readonly string[]>> = {
-  'first-visit/3': ['without-kube-proxy/1', 'first-visit/2'],
-  'first-visit/4': ['without-kube-proxy/2', 'first-visit/2'],
-  'first-visit/5': ['without-kube-proxy/2', 'first-visit/2'],
-  'load-balancer/4': ['node-deleted/0', 'load-balancer/3'],
-  'load-balancer/5': ['node-deleted/1', 'load-balancer/3'],
-  'load-balancer/6': ['node-deleted/2', 'load-balancer/3'],
-  'pod-starts/6': ['pod-starts/5'],
-}
-
-/** Lists the steps that a link to a step such as `node-lost/3` may open. A site has only its deck's scenes. */
-export const listStepCandidates = (step: string): readonly string[] => MOVED_STEPS[step] ?? [step]
 
 /** The input that makes a scene play only its own part. */
 export const SINGLE_PART_INPUT = { part: true } as const
@@ -40,6 +27,8 @@ export function isSinglePartInput(scene: string, input: unknown): boolean {
 /** Returns the input for a scene's script, which knows nothing of sequences. */
 export function omitSinglePart(scene: string, input: unknown): unknown {
   if (isSinglePartInput(scene, input)) return undefined
+  // Every scene of a sequence gets the slide's input, but only a reactive one reads the mark for captions.
+  if (isCaptionedExample(input) && !isReactiveScene(scene)) return undefined
 
   const { part, ...others } = new Object(input) as Record<string, unknown>
   return part === true && isCaptionedExample(others) ? others : input

@@ -28,8 +28,6 @@ export interface Scene<Input = unknown> {
    * step, the last one and two in between.
    */
   printedSteps?: readonly string[]
-  /** @deprecated Use `printedSteps`. */
-  onPaper?: readonly string[]
   script: (input: Input, show: Show, warn: Warn) => void
 }
 

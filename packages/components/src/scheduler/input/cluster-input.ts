@@ -18,7 +18,7 @@ import {
 } from './field-input.ts'
 import { createNode, createResources } from './manifest-input.ts'
 import { PLACEMENT_FIELDS, readPlacement } from './placement-input.ts'
-import { readPriority, readShortPriority } from './priority-input.ts'
+import { readPriority } from './priority-input.ts'
 import { isOtherResource } from './scheduling-fields.ts'
 
 /** A Kubernetes quantity: `2`, `'500m'` or `'1Gi'`. */
@@ -39,8 +39,6 @@ export interface NodeInput extends ResourcesInput {
   memory: Quantity
   /** The sum of the requests of the pods that already run there, apart from those in `pods`. */
   requested?: ResourcesInput
-  /** @deprecated Use `requested`. */
-  used?: ResourcesInput
   /** As for `kubectl taint`: `key=value:NoSchedule`. */
   taints?: string[]
   labels?: Record<string, string>
@@ -95,30 +93,17 @@ export function splitNodes(input: InputValue, entries: NodeWithLoad[]): Pick<Clu
 
 /** Reads a `NodeInput`. */
 export function readShortNode(input: InputValue): NodeWithLoad {
-  const { fields, resources } = readShortForm(input, ['name', 'cpu', 'memory', 'requested', 'used', 'taints', 'labels'])
+  const { fields, resources } = readShortForm(input, ['name', 'cpu', 'memory', 'requested', 'taints', 'labels'])
   const name = readString(fields.name)
   const allocatable = { ...resources, cpu: readAmount(fields.cpu), memory: readAmount(fields.memory) }
   const taints = readOptionalList(fields.taints, readTaint) ?? []
   const node = createNode({ name, labels: readLabels(fields.labels) }, { taints }, { allocatable })
 
-  if (fields.requested.value !== undefined && fields.used.value !== undefined)
-    throw createInputError(fields.used, 'is the former name of "requested". Remove one of them')
-
-  const pod = readOptional(fields.used.value === undefined ? fields.requested : fields.used, load => {
+  const pod = readOptional(fields.requested, load => {
     const requests = { cpu: '0', memory: '0', ...readShortForm(load, ['cpu', 'memory']).resources }
     return createPod({ name: `job-${name}` }, requests, { nodeName: name })
   })
   return { node, pod }
-}
-
-/**
- * Released scenes import this. It refuses the fields that they would ignore.
- * @deprecated Use `readShortPod`.
- * @public
- */
-export function readPod(input: InputValue, defaultName = DEFAULT_APP): Pod {
-  readFields(input, ['name', 'cpu', 'memory', 'tolerations', 'nodeSelector', 'affinity'])
-  return readShortPod(input, defaultName, () => {})
 }
 
 /** Reads a `PodInput`. */
@@ -138,7 +123,7 @@ export function readShortPod(input: InputValue, defaultName: string, warn: Input
   return createPod(
     { name: name ?? defaultName, labels: readPodLabels(fields.labels, name) },
     { ...DEFAULT_REQUESTS, ...resources },
-    { ...readPlacement(input, warn), priority: readShortPriority(fields.priority, warn) },
+    { ...readPlacement(input, warn), priority: readOptional(fields.priority, readPriority) },
   )
 }
 

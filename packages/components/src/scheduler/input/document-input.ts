@@ -67,7 +67,7 @@ export function selectKinds(
   return documents.filter(isSelected)
 }
 
-/** Earlier releases ignored some kinds, so a mistake in one of those is a warning. */
+/** For a manifest that the scene can play without, such as one of many from `kubectl get`: a mistake is a warning. */
 export function readOrIgnore<T>({ kind, path }: InputDocument, warn: InputWarn, read: () => T): T | undefined {
   try {
     return read()

@@ -15,6 +15,7 @@ export function findBlockingTaint({ taints }: NodeInput, { tolerations }: PodInp
 export function findFailedFilter(node: NodeInput, pod: PodInput): 'taint' | 'cpu' | 'memory' | undefined {
   if (findBlockingTaint(node, pod) !== undefined) return 'taint'
 
-  const requested = node.requested ?? node.used
-  return (['cpu', 'memory'] as const).find(name => toNano(pod[name]) > toNano(node[name]) - toNano(requested?.[name]))
+  return (['cpu', 'memory'] as const).find(
+    name => toNano(pod[name]) > toNano(node[name]) - toNano(node.requested?.[name]),
+  )
 }

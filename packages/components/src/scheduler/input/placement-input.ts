@@ -76,7 +76,9 @@ function readAffinity(input: InputValue, warn: InputWarn): Placement['affinity']
 }
 
 /** Leaves out `tolerationSeconds`, which only delays an eviction. */
-function readToleration(input: InputValue, warn: InputWarn): Toleration {
+function readToleration(input: InputValue): Toleration {
+  readFields(input, TOLERATION_FIELDS)
+
   const readUnlessEmpty = <T>(name: string, read: (field: InputValue) => T) => {
     const field = getField(input, name)
     return field.value === '' ? undefined : readOptional(field, read)
@@ -89,22 +91,13 @@ function readToleration(input: InputValue, warn: InputWarn): Toleration {
   if (!key && operator !== 'Exists') throw createInputError(input, 'add a key, or use the operator Exists')
   if (value && operator === 'Exists') throw createInputError(input, 'Exists takes no value. Use the operator Equal')
 
-  // Not an error, because earlier releases ignored it.
-  const unknown = Object.keys(input.value as object).find(name => !TOLERATION_FIELDS.includes(name))
-  if (unknown)
-    warn(
-      `${input.path}.${unknown}`,
-      `unknown field, so it is ignored. Valid fields: ${TOLERATION_FIELDS.join(', ')}`,
-      `tolerations.${unknown}`,
-    )
-
   return { key, operator, value, effect }
 }
 
 /** Reads the placement fields of a pod's spec or short form. @throws SceneInputError */
 export function readPlacement(input: InputValue, warn: InputWarn): Placement {
   return {
-    tolerations: readOptionalList(getField(input, 'tolerations'), item => readToleration(item, warn)) ?? [],
+    tolerations: readOptionalList(getField(input, 'tolerations'), readToleration) ?? [],
     nodeSelector: readOptional(getField(input, 'nodeSelector'), readLabels),
     affinity: readOptional(getField(input, 'affinity'), affinity => readAffinity(affinity, warn)),
     topologySpreadConstraints: readSpreadConstraints(getField(input, 'topologySpreadConstraints'), warn),

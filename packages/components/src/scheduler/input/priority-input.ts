@@ -31,14 +31,6 @@ export function readPriority(input: InputValue): number {
   return input.value
 }
 
-/** An invalid one is not an error, because earlier releases ignored the field. */
-export function readShortPriority({ value, path }: InputValue, warn: InputWarn): number | undefined {
-  if (value === undefined || isPriority(value)) return value
-
-  warn(path, `${EXPECTED_PRIORITY}, so it is ignored`, 'priority')
-  return undefined
-}
-
 function readPreemptionPolicy(input: InputValue): PriorityClass['preemptionPolicy'] {
   return readOptional(getField(input, 'preemptionPolicy'), policy =>
     readChoice(policy, ['PreemptLowerPriority', 'Never']),

@@ -5,9 +5,6 @@ export const DEFAULT_POD_NAME = getPodLetter(WEB_POD_SUFFIXES[0]!)
 const DEFAULT_NEXT_POD_NAME = getPodLetter(WEB_POD_SUFFIXES[1]!)
 
 const RE_ORDINAL = /-(\d{1,4})$/
-const MAX_NAME_LENGTH = 32
-const PREFIX_LENGTH = 20
-const SUFFIX_LENGTH = 10
 
 /** `web-1` is followed by `web-2`, and `api` by `api-2`. */
 export function getNextReplicaName(name: string): string {
@@ -43,13 +40,4 @@ export function listReplicaNames(
     next = getNextReplicaName(next)
   }
   return names
-}
-
-/**
- * Copies of 0.8.0's scene import this.
- * @deprecated Use `shortenNames`.
- * @public
- */
-export function truncateName(name: string): string {
-  return name.length > MAX_NAME_LENGTH ? `${name.slice(0, PREFIX_LENGTH)}…${name.slice(-SUFFIX_LENGTH)}` : name
 }

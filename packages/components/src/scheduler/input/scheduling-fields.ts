@@ -12,7 +12,6 @@ import {
   keepScalars,
   redact,
 } from '#scenes/input'
-import { MAX_SCHEDULER_NODES } from '#scenes/slide'
 
 export const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution'
 export const PREFERRED = 'preferredDuringSchedulingIgnoredDuringExecution'
@@ -23,7 +22,7 @@ export const MIRROR_ANNOTATION = 'kubernetes.io/config.mirror'
 export const CLASS_ANNOTATION = 'volume.beta.kubernetes.io/storage-class'
 export const NO_PROVISIONER = 'kubernetes.io/no-provisioner'
 
-export const MAX_NODES = MAX_SCHEDULER_NODES
+export const MAX_NODES = 50
 /** Further replicas aren't scheduled. */
 export const MAX_REPLICAS = 5
 
@@ -31,7 +30,7 @@ export const MAX_RUNNING_PODS = 300
 
 export const WORKLOAD_KINDS = ['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet']
 export const STORAGE_KINDS = ['PersistentVolume', 'PersistentVolumeClaim', 'StorageClass']
-/** What `pod` can be. Beside a kind of an earlier group, a later one is ignored, as in earlier releases. */
+/** What `pod` can be. Beside a kind of an earlier group, a later one is ignored, such as a Deployment's ReplicaSet. */
 export const SCHEDULED_KINDS = [['Pod', 'Deployment'], ['StatefulSet'], ['DaemonSet', 'ReplicaSet']]
 
 /** A short form has no kind. */
@@ -349,7 +348,6 @@ export const SCHEDULING_FIELDS: Readonly<Record<string, PropFilters>> = {
       labels: keepMap,
       taints: keepStrings,
       requested: keepShortForm({}),
-      used: keepShortForm({}),
     }),
     manifests: { Node: keepNode },
   },

@@ -60,7 +60,11 @@ export function readSchedulingInput(input: unknown): SchedulingInput {
   rejectReplicas({ value: input, path: '' })
 
   const fields = readFields({ value: input ?? {}, path: '' }, FIELD_NAMES)
-  rejectLabFields(fields)
+  if (fields.files.value !== undefined)
+    throw createInputError(
+      fields.files,
+      'only commands read these files. Add "commands", or pass the manifest as "pod"',
+    )
 
   const warnings: SchedulingInput['warnings'] = []
   const warn: InputWarn = (...warning) => warnings.push(warning)
@@ -126,14 +130,6 @@ export function readSchedulingInput(input: unknown): SchedulingInput {
 
 export function isListedReplica(input: SchedulingInput, { object, origin }: InputPod): boolean {
   return input.ownsListedPods && origin === 'pods' && selectsPod(input, object.metadata)
-}
-
-/** The scene passes an input with `commands` to the lab, but a project's copy from an earlier release doesn't. */
-function rejectLabFields({ commands, files }: Record<'commands' | 'files', InputValue>): void {
-  if (commands.value !== undefined)
-    throw createInputError(commands, "your copy of the scene can't run commands. Remove or rename it")
-  if (files.value !== undefined)
-    throw createInputError(files, 'only commands read these files. Add "commands", or pass the manifest as "pod"')
 }
 
 /** `markOwnCaptions` adds `hasCaptions`, which is no field for authors. */

@@ -15,7 +15,6 @@ import {
 } from '../script/scheduler-filters.ts'
 import { NODE_AFFINITY, RESOURCES_FIT, TAINT_TOLERATION } from '../script/scheduler-plugins.ts'
 import { describeNearbyPods, describeRejection, listDecidingLabels } from './filter-verdicts.ts'
-import { listResources } from './select-resources.ts'
 import { formatTaint } from './text.ts'
 
 const HEADING_KEYS: Record<string, string> = { [NODE_UNSCHEDULABLE]: 'row.cordon', [VOLUME_BINDING]: 'row.volume' }
@@ -38,7 +37,7 @@ export function listFilterRows(t: Translate, chart: SchedulingChart): FilterRow[
 
   // With nothing in the way, the pod's request is still compared, or else the number of pods.
   const needsResourceRow = target ? !plugins.has(RESOURCES_FIT) : rows.length === 0
-  const compared = first.resource.request > 0 ? first.resource : listResources(first).at(-1)!
+  const compared = first.resource.request > 0 ? first.resource : first.resources.at(-1)!
   if (needsResourceRow) rows.push(createResourceRow(t, compared))
 
   return rows
@@ -122,7 +121,7 @@ function createLabelRow(t: Translate): FilterRow {
 
 function listShortResources({ nodes }: SchedulingChart): NodeResource[] {
   const short = nodes.flatMap(node =>
-    listResources(node).filter(({ name }) => parseShortages(getRejection(node)).includes(name)),
+    node.resources.filter(({ name }) => parseShortages(getRejection(node)).includes(name)),
   )
   return [...new Map(short.map(resource => [resource.name, resource])).values()]
 }
@@ -131,7 +130,7 @@ function createResourceRow(t: Translate, { name, unit, request }: NodeResource):
   const params = { quantity: t('quantity', { unit, count: request }), count: request }
   const resource = name.replace('ephemeral-', '')
   const getValue = (node: CandidateNode) =>
-    listResources(node).flatMap(amounts => (amounts.name === name ? listFreeTexts(t, amounts) : []))
+    node.resources.flatMap(amounts => (amounts.name === name ? listFreeTexts(t, amounts) : []))
 
   return {
     id: name,

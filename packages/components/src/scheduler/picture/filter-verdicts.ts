@@ -40,7 +40,7 @@ export function describeNearbyPods(t: Translate, { kind, topologyKey }: PodRule,
 
 function describeShortage(t: Translate, node: CandidateNode, drawnResource: string | undefined): string[] {
   const isDrawn = parseShortages(getRejection(node)).includes(drawnResource ?? '')
-  const drawn = isDrawn ? node.resources?.find(({ name }) => name === drawnResource) : undefined
+  const drawn = isDrawn ? node.resources.find(({ name }) => name === drawnResource) : undefined
   const { name, unit, allocatable, requested } = drawn ?? node.resource
   const resource = stripPrefix(name).replace('ephemeral-', '')
   const count = allocatable - requested

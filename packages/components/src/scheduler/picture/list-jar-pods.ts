@@ -21,18 +21,6 @@ const MAX_UNRELATED_PODS = 4
 const MIN_AMOUNT = 1e-6
 const TRIAL_STAGES: readonly SchedulingChart['stage'][] = ['filter', 'score', 'preferred', 'total']
 
-/** Released scenes have only the names of the replicas and the victims. */
-function listOccupants({ t, node }: JarContext): readonly NodePod[] {
-  const { occupants, replicas = [], victims, resource } = node
-  if (occupants?.length) return occupants
-
-  const pods: NodePod[] = replicas.map(name => ({ name, amount: resource.request, priority: 0, isMatch: true }))
-  if (!victims) return pods
-
-  const name = t('victims', { kind: victims.kind, names: victims.names })
-  return [...pods, { name, amount: victims.requested ?? 0, priority: 0, isMatch: false, isVictim: true }]
-}
-
 function describeAmount({ t, resource }: JarContext, amount: number): Pick<JarPod, 'amount' | 'amountText'> {
   const hasText = resource && resource.name !== 'pods' && amount > 0
   return { amount, amountText: hasText ? formatAmount(t, resource.unit, amount) : undefined }
@@ -95,7 +83,7 @@ function listIncomingPods(context: JarContext): JarPod[] {
 
 export function listJarPods(context: JarContext): JarPod[] {
   const { t, node, resource } = context
-  const occupants = listOccupants(context)
+  const occupants = node.occupants ?? []
   const isRelated = ({ isMatch, isVictim }: NodePod) => isMatch || Boolean(isVictim && node.victims)
 
   const unrelated = occupants.filter(pod => pod.name && !isRelated(pod))

@@ -6,7 +6,6 @@ import { assignPodColours } from '#scenes/jars'
 import { getDomain, getRejection, NODE_UNSCHEDULABLE, stripPrefix } from '../script/scheduler-filters.ts'
 import { listTellingResources } from '../script/scheduler-plugins.ts'
 import { listJarPods } from './list-jar-pods.ts'
-import { listResources } from './select-resources.ts'
 import { formatAmount, formatLabel, formatTaint } from './text.ts'
 import { describeVerdict } from './verdicts.ts'
 
@@ -84,7 +83,7 @@ export function listJars(t: Translate, chart: SchedulingChart, { charts, resourc
   const isSimplified = charts.some(({ laterPods }) => laterPods)
 
   return listDrawnNodes(chart).map(node => {
-    const resource = listResources(node).find(({ name }) => name === resources.get(node.name))
+    const resource = node.resources.find(({ name }) => name === resources.get(node.name))
     const verdict = describeVerdict(t, chart, node, resource?.name)
     const isChosen = node.name === chosen && WINNER_STAGES.includes(stage)
     const isOut = Boolean(node.rejection) && chosen !== undefined && !FILTER_STAGES.includes(stage)

@@ -10,7 +10,7 @@ import {
   VOLUME_BINDING,
 } from '../script/scheduler-filters.ts'
 import { NODE_AFFINITY, RESOURCES_FIT, TAINT_TOLERATION } from '../script/scheduler-plugins.ts'
-import { hasRequests, listResources } from './select-resources.ts'
+import { hasRequests } from './select-resources.ts'
 import { formatAmount, formatTaint, listNameTexts } from './text.ts'
 
 export interface RuleText {
@@ -72,7 +72,7 @@ function describeLabelRules(t: Translate, rules: readonly LabelRule[]): RuleText
 
 /** Such as `2 CPUs, 1 GiB`. */
 export function describeRequests(t: Translate, { nodes }: SchedulingChart): string[] {
-  const requested = listResources(nodes[0]!).filter(({ name, request }) => name !== 'pods' && request > 0)
+  const requested = nodes[0]!.resources.filter(({ name, request }) => name !== 'pods' && request > 0)
   if (requested.length === 0) return []
 
   const amounts = requested.map(({ name, unit, request }) => {

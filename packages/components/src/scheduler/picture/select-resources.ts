@@ -1,5 +1,5 @@
 /** Chooses what the jars measure, once for a whole scene. */
-import type { CandidateNode, NodeResource, SchedulingChart } from '#scenes/frames'
+import type { CandidateNode, SchedulingChart } from '#scenes/frames'
 import { getRejection, parseShortages } from '../script/scheduler-filters.ts'
 import {
   BALANCED_ALLOCATION,
@@ -9,13 +9,11 @@ import {
   RESOURCES_FIT,
 } from '../script/scheduler-plugins.ts'
 
-export function listResources({ resources, resource }: CandidateNode): readonly NodeResource[] {
-  return resources ?? [resource]
-}
-
 /** Whether the pod, or any that runs, requests something. */
 export function hasRequests(nodes: readonly CandidateNode[]): boolean {
-  return nodes.flatMap(listResources).some(({ name, request, requested }) => name !== 'pods' && request + requested > 0)
+  return nodes
+    .flatMap(node => node.resources)
+    .some(({ name, request, requested }) => name !== 'pods' && request + requested > 0)
 }
 
 function listShortages(nodes: readonly CandidateNode[]): string[] {
@@ -42,7 +40,7 @@ function isDecidedByRequests(charts: readonly SchedulingChart[]): boolean {
 /** The one whose free share has the same leaders as the score. A requested one is preferred. */
 function selectScoredResource(chart: SchedulingChart): string {
   const [node] = chart.nodes as [CandidateNode]
-  const telling = listResources(node).filter(({ name }) => listTellingResources(chart).includes(name))
+  const telling = node.resources.filter(({ name }) => listTellingResources(chart).includes(name))
 
   return (telling.find(({ request }) => request > 0) ?? telling[0] ?? node.resource).name
 }

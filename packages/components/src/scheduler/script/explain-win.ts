@@ -140,7 +140,7 @@ function findCause(chart: DecisionChart, plugin: string, rival: CandidateNode): 
   return plugin === POD_AFFINITY && isNearer ? 'podAffinity' : plugin
 }
 
-function getFreeMemory({ resources = [] }: CandidateNode): number {
+function getFreeMemory({ resources }: CandidateNode): number {
   const memory = resources.find(({ name }) => name === 'memory')
   return memory ? memory.allocatable - memory.requested : 0
 }

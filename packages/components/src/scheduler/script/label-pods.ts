@@ -1,5 +1,4 @@
 import type { Text } from '#scenes/frames'
-import { shortenNames } from '#scenes/frames'
 
 /** A Deployment's name, the hash of its template and a random suffix. */
 const RE_GENERATED = /^(.+)-(?=[a-z]*\d|[bcdf]+-)[a-z\d]{8,10}-([a-z\d]{5})$/
@@ -14,20 +13,4 @@ export function getCaptionName(name: string): Text {
 /** Cuts the hash out of a generated name. */
 export function dropHash(name: string): string {
   return name.replace(RE_GENERATED, '$1…$2')
-}
-
-/**
- * Copies of the scene of 0.11.0 import this.
- * @deprecated The chart shortens names where it draws them.
- * @public
- */
-export function labelPods(names: readonly string[], maxLength: number): string[] {
-  const matches = names.map(name => RE_GENERATED.exec(name))
-  const stems = shortenNames(
-    names.map((name, index) => matches[index]?.[1] ?? name),
-    maxLength,
-  )
-  const labels = stems.map((stem, index) => (matches[index] ? `${stem}…${matches[index][2]}` : stem))
-
-  return new Set(labels).size === new Set(names).size ? labels : shortenNames(names, maxLength)
 }

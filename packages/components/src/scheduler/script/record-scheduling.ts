@@ -20,7 +20,6 @@ import { compareCluster } from './compare-cluster.ts'
 import { isEligible, listDaemonNodes, pinPod } from './daemon-pods.ts'
 import { describeRecord } from './describe-decision.ts'
 import { placeWorkloads } from './place-workloads.ts'
-import { reportCorrections } from './report-corrections.ts'
 import { MAX_DRAWN_NODES, selectNodes } from './select-nodes.ts'
 
 /** A pod that occupies a node. */
@@ -97,7 +96,6 @@ export function recordScheduling(input: SchedulingInput, warn: Warn): RecordedPo
   const recorder = createRecorder(input, report)
   const pods = input.kind === 'DaemonSet' ? recordDaemonPods(recorder, report) : recordReplicas(recorder)
   compareCluster(recorder.input, pods[0]!, warn)
-  if (input.hasCaptions) reportCorrections(input, pods, warn)
 
   for (const name of pods.flatMap(record => record.ignored ?? []))
     report(input.podPath, name === 'os' ? OS_NOTICE : `the kubelet's admission check is modelled without ${name}`, name)

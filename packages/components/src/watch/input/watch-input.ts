@@ -38,7 +38,7 @@ export interface WatchInput {
   writes: string[]
   /** Set by the talk's controls: the writes go to the cluster of the talk's example, and any of them may fail. */
   continues?: boolean
-  /** The author's captions go by position, so the steps stay those of 0.11.0. */
+  /** The author's captions go by position, so no step is added or left out for the story's sake. */
   hasCaptions?: boolean
 }
 

@@ -11,9 +11,6 @@ export const STALL_NOTICES = {
 
 export type Stall = keyof typeof STALL_NOTICES
 
-export const CORRECTION_NOTICE =
-  'up to 0.11.0, the status or the node of a pod in this watch could be wrong. Check that your captions match the steps'
-
 export const SILENCE_NOTICE = 'so no watcher receives an event. Check the selectors and namespaces'
 
 export const OFFLINE_NOTICE =
@@ -25,7 +22,5 @@ export function isWatchNotice(message: string): boolean {
   const isEnding = (notice: string[]) =>
     words.slice(-notice.length).every((word, index) => word === notice[index] || word.includes('***'))
 
-  return [CORRECTION_NOTICE, OFFLINE_NOTICE, SILENCE_NOTICE, ...Object.values(STALL_NOTICES)].some(notice =>
-    isEnding(notice.split(' ')),
-  )
+  return [OFFLINE_NOTICE, SILENCE_NOTICE, ...Object.values(STALL_NOTICES)].some(notice => isEnding(notice.split(' ')))
 }

@@ -1,5 +1,5 @@
 import type { PropType } from 'vue'
-import type { PrebuiltWatch } from '#scenes/frames'
+import type { PrebuiltScene } from '#scenes/frames'
 import type { EtcdWatcherInput } from '../etcd/etcd-input.ts'
 import type { WatchedResource, WatcherInput } from './watch-input.ts'
 
@@ -23,7 +23,7 @@ export const WATCH_PROPS = {
    */
   files: [Array, Object] as PropType<string[] | Record<string, string>>,
   /** @internal */
-  prebuilt: Object as PropType<PrebuiltWatch>,
+  prebuilt: Object as PropType<PrebuiltScene>,
 }
 
 /** The props that an author writes. */

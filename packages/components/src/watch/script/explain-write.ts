@@ -86,9 +86,6 @@ export function explainWrite({ printer }: StepContext, main: readonly Revision[]
     writers,
     named: nameObjects(printer, objects),
     objects: objects.length,
-    // Released translations use these two.
-    object: nameObjects(printer, objects, { position: 'plain' }),
-    age: '',
     detail: '',
     revisions: main.length,
     result: findResult(last.object) ?? '',

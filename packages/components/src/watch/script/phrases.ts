@@ -2,7 +2,6 @@ import type { Phrase } from '#scenes/frames'
 
 const MAX_NAME_LENGTH = 52
 
-/** The messages are shared ones, so that a copy of the scene needs only the captions that it was copied with. */
 export function createPhrase(key: string, params?: Phrase['params']): Phrase {
   return { key: `scene.watch.${key}`, params }
 }

@@ -26,7 +26,6 @@ import { API_SERVER, isStoppedBy, parseAction, runBuiltin, waitForAction } from 
 import { expandPodLetters, mapPodLetters, startExample } from './continue-example.ts'
 import { findStalls } from './find-stalls.ts'
 import { findSwitchId } from './identify-clients.ts'
-import { isCorrected } from './is-corrected.ts'
 import { isKind } from './is-kind.ts'
 import { assignLetters, expandLetters } from './letter-pods.ts'
 import { getCachedResource, getCurrentRevision, hasKubectlWritten, listRevisions } from './list-revisions.ts'
@@ -78,8 +77,6 @@ export interface RecordedWrite {
   warnings: CommandWarning[]
   /** What its effects wait for in vain. */
   stalls?: Stall[]
-  /** Whether 0.11.0 may have shown another result. */
-  isCorrected?: boolean
   /** Simulation time in ms. */
   time: number
 }
@@ -334,6 +331,5 @@ export async function recordWrites(
     ...write,
     podNames: input.continues ? mapPodLetters(cluster) : write.podNames,
     stalls: findStalls(cluster, input, write),
-    isCorrected: isCorrected(cluster, write.revisions),
   }))
 }

@@ -9,8 +9,8 @@ import { formatKind } from './name-objects.ts'
 import { createPhrase, fitsInCaption } from './phrases.ts'
 
 interface NameOptions {
-  /** Where it is in its sentence, for its article and its capital. `plain` has no article. */
-  position?: 'first' | 'inner' | 'plain'
+  /** Where it is in its sentence, for its article and its capital. */
+  position?: 'first' | 'inner'
   /** The sentence already says that they are pods. */
   isBare?: boolean
   maxLength?: number
@@ -45,7 +45,7 @@ const LENGTHS: readonly [key: RegExp, length: number][] = [
 ]
 /** The parameters that a message quotes. The others choose its wording. */
 const RE_QUOTED_PARAM =
-  /^(?:first|last|writer|name|subject|objects?|pods|replaced|action|detail|kind|status|reasons?|resources|before|after)$/
+  /^(?:first|last|writer|named?|subject|objects?|pods|replaced|action|detail|kind|status|reasons?|resources|before|after)$/
 
 export function estimateLength(text: Text): number {
   if (typeof text === 'string') return text.length
@@ -103,8 +103,7 @@ export function nameObjects(printer: ObjectPrinter, objects: readonly Unstructur
   if (isListed && (isBare || subject === names[0])) return joinNames(names)
 
   if (subject && !isBare && fitsInCaption(subject)) return addArticle([subject], position)
-  // Released translations use `isPod`.
-  if (!resource) return createPhrase('outcomes.objects', { count, isPod: 'false' })
+  if (!resource) return createPhrase('outcomes.objects', { count })
   if (!isListed) return `${count} ${count === 1 ? formatKind(first) : resource}`
 
   return addArticle(names.with(0, `${resource} ${names[0]}`), position)

@@ -25,46 +25,44 @@ interface WatchStep {
   params?: Phrase['params']
 }
 
-type CaptionedStep = [caption: string, step: WatchStep]
-
-/** Without the close-up, the first steps are those of 0.12.0, which an author's captions and copies of the scene need. */
-export function showWatchExample(show: Show, { hasCloseUp = false } = {}): void {
+/** With an author's captions, the first two steps show the write and the watch cache instead of the close-up. */
+export function showWatchExample(show: Show, { hasCaptions }: { hasCaptions: boolean }): void {
   const cluster = createExampleCluster({ serviceType: 'none' })
   const emptyCluster = checkpoint(cluster)
   const watchers = listWatchers(cluster)
 
-  function showStep(current: CaptionedStep, released?: CaptionedStep): void {
-    const [caption, { chart, messages, params }] = hasCloseUp ? current : (released ?? current)
-    const shown = { ...chart, released: released && toReleasedStep(released) }
-    show(caption, { pod: chart.pod, ...params }, { cluster, time: Math.round(cluster.now), messages, chart: shown })
+  function showStep(caption: string, { chart, messages, params }: WatchStep): void {
+    show(caption, { pod: chart.pod, ...params }, { cluster, time: Math.round(cluster.now), messages, chart })
   }
 
   createOnePodDeployment(cluster)
   const creation = waitForWrite(cluster, 'ADDED')
   const created = describeCreation(watchers, creation)
   const cached = describeCaching(created.chart, creation)
-  showStep(['opened', describeOpening(created.chart)], ['created', created])
 
-  // Links to this step store commands for the cluster as it is now, so a copy runs ahead.
-  const heard = describeFirstEvent(cached, deliverLatestEvent(checkpoint(cluster), cached.chart, SCHEDULER))
-  showStep(['heard', heard], ['cached', cached])
+  if (hasCaptions) {
+    showStep('created', created)
+    showStep('cached', cached)
+    showStep('added', deliverLatestEvent(cluster, cached.chart, SCHEDULER))
+  } else {
+    showStep('opened', describeOpening(created.chart))
 
-  const added = deliverLatestEvent(cluster, cached.chart, SCHEDULER)
-  showStep(['added', { ...added, messages: added.messages.filter(({ to }) => to !== SCHEDULER) }], ['added', added])
+    // Links to this step store commands for the cluster as it is now, so a copy runs ahead.
+    showStep('heard', describeFirstEvent(cached, deliverLatestEvent(checkpoint(cluster), cached.chart, SCHEDULER)))
+
+    const added = deliverLatestEvent(cluster, cached.chart, SCHEDULER)
+    showStep('added', { ...added, messages: added.messages.filter(({ to }) => to !== SCHEDULER) })
+  }
 
   const binding = waitForWrite(cluster, 'MODIFIED')
   const node = binding.pod.spec.nodeName!
   const bound = describeBinding(cached.chart, binding)
-  showStep(['bound', bound])
+  showStep('bound', bound)
 
   // A click has at most three messages, so this one starts with the event in the cache.
   const recached = describeCaching(bound.chart, binding)
-  showStep(['matched', deliverLatestEvent(cluster, recached.chart, node)])
-  showStep(['fan-out', replayWithManyKubelets(emptyCluster, recached.chart, node)])
-}
-
-function toReleasedStep([caption, { chart, messages, params }]: CaptionedStep): WatchChart['released'] {
-  return { caption: { key: `captions.${caption}`, params: { pod: chart.pod, ...params } }, chart, messages }
+  showStep('matched', deliverLatestEvent(cluster, recached.chart, node))
+  showStep('fan-out', replayWithManyKubelets(emptyCluster, recached.chart, node))
 }
 
 function joinSteps(caching: WatchStep, delivery: WatchStep): WatchStep {

@@ -2,7 +2,7 @@ import type { Show, Warn } from '#scenes/input'
 import type { WatchInput } from '../input/watch-input.ts'
 import type { RecordedWrite } from './record-writes.ts'
 import { ALL_NAMESPACES } from '../input/watch-input.ts'
-import { CORRECTION_NOTICE, OFFLINE_NOTICE, SILENCE_NOTICE, STALL_NOTICES } from '../input/watch-notices.ts'
+import { OFFLINE_NOTICE, SILENCE_NOTICE, STALL_NOTICES } from '../input/watch-notices.ts'
 import { findSendingWatcher, findSwitchId } from './identify-clients.ts'
 import { showPanels } from './show-panels.ts'
 
@@ -47,8 +47,6 @@ function reportNotices(input: WatchInput, recording: readonly RecordedWrite[], w
 
   const offlineWriter = findOfflineWriter(input, recording)
   if (offlineWriter >= 0) warn(`watchers[${offlineWriter}].offline`, OFFLINE_NOTICE)
-
-  if (input.hasCaptions && recording.some(({ isCorrected }) => isCorrected)) warn('captions', CORRECTION_NOTICE)
 }
 
 export function showWrites(input: WatchInput, recording: readonly RecordedWrite[], show: Show, warn?: Warn): void {

@@ -77,14 +77,13 @@ export function explainWatchers(context: StepContext, main: readonly Revision[],
   })
 }
 
-/** The parameters of the `stored` caption. Released translations use all but `write`. */
+/** The parameters of the `stored` caption. */
 export function explainStorage(context: StepContext, main: readonly Revision[]): NonNullable<Phrase['params']> {
   const { type, number } = main[0]!
-  const object = nameObjects(context.printer, listLatest(main))
   const openings = explainWrite(context, main)
   const write = openings.find(opening => fitsCaption([opening, STORAGE_NOTE])) ?? openings.at(-1)!
 
-  return { write, type, revision: String(number), writer: 'kubectl', object, revisions: 1, objects: 1 }
+  return { write, type, revision: String(number) }
 }
 
 /** The caption of a step that only delivers a revision. */

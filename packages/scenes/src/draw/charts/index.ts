@@ -1,7 +1,6 @@
 import type { Translate } from '#client/translate'
 import type { LocalizedFrame, StepDrawing } from '../drawing-pieces.ts'
 import type { ChartCanvas } from './chart-builder.ts'
-import { drawPanels } from '../../compat/index.ts'
 import { VIEW_SIZE } from '../view-size.ts'
 import { createCanvas } from './chart-builder.ts'
 import { NODE_FAILURE_RENDERER } from './node-failure/index.ts'
@@ -34,13 +33,12 @@ export type ChartRenderers = {
 export const BASE_RENDERERS: ChartRenderers = {
   'workloads': { draw: (canvas, _, { frames }) => drawWorkloads(canvas, frames) },
   'rollout': { draw: drawRollout, describe: (chart, { translate }) => describeRollout(chart, translate) },
-  'panels': { draw: (canvas, chart) => drawPanels(canvas, chart) },
   'service-rules': { draw: drawServiceRules },
   'node-failure': NODE_FAILURE_RENDERER,
 }
 
 export function getRenderer({ type }: LocalizedChart, { renderers }: ChartContext): ChartRenderer {
-  return (renderers[type] ?? renderers['node-failure']) as ChartRenderer
+  return renderers[type] as ChartRenderer
 }
 
 /** Draws a frame's chart for a slide, or for a portrait phone if `portraitWidth` is given in px. */

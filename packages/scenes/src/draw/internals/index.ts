@@ -2,7 +2,6 @@ import type { Translate } from '#client/translate'
 import type { LocalizedFrame, RenderedLine, RenderedPart } from '../drawing-pieces.ts'
 import type { TimedMessage } from '../message-order.ts'
 import type { PieceCanvas } from './piece-canvas.ts'
-import { drawChangeEvents } from '../../compat/index.ts'
 import { writers } from '../../frames/program-by-writer.ts'
 import { renderPieces } from '../drawing-pieces.ts'
 import { assignTurns, getChangeTurn, toIdList } from '../message-order.ts'
@@ -75,8 +74,6 @@ function layOutLandscape(
   translate: Translate,
 ): PieceCanvas {
   switch (inside.program) {
-    case 'news':
-      return drawChangeEvents(inside, frame, frames, translate)
     case 'tape':
       return drawRevisionLog(inside, frame, frames, translate)
     case 'members':

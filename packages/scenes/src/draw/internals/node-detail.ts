@@ -37,11 +37,6 @@ export interface NodeDetailLayout {
   walls: Box
   placeKubelet: (lines: string[]) => Endpoint
   placeRuntime: (lines: string[]) => Box
-  /** The note on what the kubelet keeps doing. `x` and `y` are those of its first line. */
-  placeHabit: (
-    text: string,
-    kubelet: Box,
-  ) => { box: Box; lines: string[]; x: number; y: number; anchor: 'middle' | 'end' }
   /** The pod's centre, below the runtime. */
   pod: { x: number; y: number }
   registry: {
@@ -64,13 +59,6 @@ const LANDSCAPE_LAYOUT: NodeDetailLayout = {
   walls: { x: 4, y: 112, w: 636, h: 222 },
   placeKubelet: lines => ({ ...badgeRow, x: 96, w: getLargeBadgeWidth(lines), sides: true }),
   placeRuntime: lines => ({ ...badgeRow, x: runtimeX - getLargeBadgeWidth(lines) / 2, w: getLargeBadgeWidth(lines) }),
-  placeHabit: (text, { x, y, w, h }) => ({
-    box: { x: 8, y: y + h + 4, w: 240, h: 22 },
-    lines: [text],
-    x: x + w / 2,
-    y: y + h + 22,
-    anchor: 'middle',
-  }),
   pod: { x: runtimeX, y: 258 },
   registry: {
     box: { ...badgeRow, x: 746, w: 121 },
@@ -82,7 +70,7 @@ const LANDSCAPE_LAYOUT: NodeDetailLayout = {
 
 /** Draws one node in detail: the kubelet, the runtime and the resulting pod. */
 export function drawNodeDetail(
-  { node, card: object, pod, habit }: Localized<NodeDetailView>,
+  { node, card: object, pod }: Localized<NodeDetailView>,
   frame: LocalizedFrame,
   frames: readonly LocalizedFrame[],
   translate: Translate,
@@ -107,13 +95,6 @@ export function drawNodeDetail(
   const kubeletName = [translate({ key: 'scene.writer.kubelet' })]
   const { sides, ...kubeletBox } = layout.placeKubelet(kubeletName)
   canvas.add({ ...drawBadge('kubelet', kubeletName, kubeletBox, getBadgeStyle(node)), id: node }, { sides }, true)
-
-  if (habit) {
-    const { box, lines, x, y, anchor } = layout.placeHabit(habit, kubeletBox)
-    const style = { anchor, weight: 650, fill: getColour('kubelet') }
-    const texts = lines.map((line, index) => createText(x, y + index * 20, line, style))
-    canvas.add(createPiece('habit', box, texts, paper))
-  }
 
   const runtimeId = `${node}/containerd`
   const runtimeName = splitInTwoLines(translate({ key: 'scene.writer.container-runtime' }))

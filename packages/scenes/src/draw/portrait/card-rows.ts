@@ -3,7 +3,7 @@ import type { LocalizedFrame } from '../drawing-pieces.ts'
 import type { Localized } from '../localize.ts'
 import type { Box } from '../shapes.ts'
 import { KIND_ORDER } from '../card-column-layout.ts'
-import { cardHeight, getCardWidth, getMinCardWidth, REQUESTS_WIDTH } from '../object-cards.ts'
+import { cardHeight, getCardWidth, getMinCardWidth } from '../object-cards.ts'
 import { width } from './drawing-helpers.ts'
 
 /** Gap between cards, wide enough for two lines. */
@@ -33,11 +33,7 @@ export function layOutCardRows(
   const others = [...all.values()].filter(card => !isBelow(card)).sort((a, b) => getRank(a.kind) - getRank(b.kind))
   const lower = [...all.values()].filter(isBelow)
   const getRequiredWidth = (id: string, isFlat: boolean) =>
-    Math.max(
-      ...shown
-        .filter(card => card.id === id)
-        .map(card => getCardWidth(card, isFlat) + (card.asks ? REQUESTS_WIDTH : 0)),
-    )
+    Math.max(...shown.filter(card => card.id === id).map(card => getCardWidth(card, isFlat)))
   const getMaxWidth = (cards: Cards, isFlat: boolean) =>
     Math.max(0, ...cards.map(({ id }) => getRequiredWidth(id, isFlat)))
   const cards = new Map<string, Box>()

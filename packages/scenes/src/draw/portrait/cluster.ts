@@ -21,15 +21,10 @@ import { createExtrasRenderer } from './optional-elements.ts'
 const toBadgeId = (id: string) => (writers[id as Writer] === 'kube-controller-manager' ? 'kube-controller-manager' : id)
 
 function mergeControllers(frame: LocalizedFrame): LocalizedFrame {
-  const statusTexts = new Map(
-    (frame.actors ?? []).flatMap(({ id, label }) => (label ? [[toBadgeId(id), label] as const] : [])),
-  )
   const actors = new Map(
-    (frame.actors ?? []).map(({ id, state }) => {
-      const [badge, label] = [toBadgeId(id), statusTexts.get(toBadgeId(id))]
-      return [badge, { id: badge as Writer, ...(state && { state }), ...(label && { label }) }]
-    }),
+    (frame.actors ?? []).map(({ id, state }) => [toBadgeId(id), { id: toBadgeId(id) as Writer, state }]),
   )
+
   return {
     ...frame,
     actors: [...actors.values()],

@@ -5,7 +5,7 @@ import type { SceneLayout } from '../layout.ts'
 import type { Box } from '../shapes.ts'
 import type { ExtrasLayout } from './optional-elements.ts'
 import { listHangingPods } from '../card-column-layout.ts'
-import { getBadgeWidth, narrowHeight, REMARK_HEIGHT } from '../component-badges.ts'
+import { getBadgeWidth, narrowHeight } from '../component-badges.ts'
 import { podRadius } from '../pods.ts'
 import { wrapRuns } from '../status-message.ts'
 import { layOutCardRows } from './card-rows.ts'
@@ -37,8 +37,7 @@ export function layOutPortraitScene(
   { tag: tagWidths, translate }: { tag: { w: number; bare: number }; translate: Translate },
 ): PortraitLayout {
   const hasCloud = frames.some(({ cloud }) => cloud)
-  const hasRemarks = frames.some(({ actors = [] }) => actors.some(({ label }) => label))
-  const badgeTop = (hasCloud ? 40 + cloudLane : 0) + (hasRemarks ? REMARK_HEIGHT : 0)
+  const badgeTop = hasCloud ? 40 + cloudLane : 0
   const { badges, height: badgeHeight } = layOutBadges(frames, badgeTop, translate)
   const apiServer = badges.size ? badgeTop + badgeHeight + lane : 0
   const kind = getNodeArrangement(frames)

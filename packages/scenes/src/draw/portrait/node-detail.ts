@@ -2,7 +2,7 @@ import type { NodeDetailLayout } from '../internals/node-detail.ts'
 import type { Box } from '../shapes.ts'
 import { getBadgeWidth } from '../component-badges.ts'
 import { LABEL_SIZES } from '../text-metrics.ts'
-import { width, wrapName } from './drawing-helpers.ts'
+import { width } from './drawing-helpers.ts'
 
 const middle = 172
 const runtimeRow = { y: 222, h: 44 }
@@ -17,13 +17,6 @@ export const PORTRAIT_NODE_LAYOUT: NodeDetailLayout = {
   placeKubelet: lines => centreBox({ y: 122, w: getBadgeWidth(lines), h: 40 }),
   // Leave room for the image size label between the runtime and the registry.
   placeRuntime: lines => centreBox({ ...runtimeRow, w: getBadgeWidth(lines) - 6 }),
-  placeHabit: (text, { x, y }) => ({
-    box: { x: 8, y: y - 9, w: x - 16, h: 62 },
-    lines: wrapName(text, true),
-    x: x - 8,
-    y: y + 7,
-    anchor: 'end',
-  }),
   pod: { x: middle, y: 356 },
   registry: {
     box: { ...runtimeRow, x: width - 104, w: 104, sides: true },

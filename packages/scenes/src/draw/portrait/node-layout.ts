@@ -5,9 +5,9 @@ import { width } from './drawing-helpers.ts'
 const edge = 6
 const gap = 8
 const NODES_PER_ROW = 3
-/** Room below a node for its name, or its name and a verdict. */
-const foot = { name: 32, note: 56 }
-/** Gap above a second row of nodes, where a pod may sit on a taint. */
+/** Room below a node for its name. */
+const NAME_HEIGHT = 32
+/** Gap above a second row of nodes. */
 const between = 42
 
 /** Nodes side by side, with their networking components, or sized by CPU in rows of three. */
@@ -54,12 +54,10 @@ export function layOutPortraitNodes(frames: readonly LocalizedFrame[], top: numb
     const nodes = new Map(
       [...all.keys()].map((id, at) => [id, { x: edge + at * pitch + (pitch - gap - w) / 2, y: top, w, h }] as const),
     )
-    return { nodes, pitch, bottom: all.size ? top + h + foot.name : top }
+    return { nodes, pitch, bottom: all.size ? top + h + NAME_HEIGHT : top }
   }
   const maxCpu = Math.max(...[...all.values()].map(({ capacity }) => capacity?.cpu ?? 0))
   const unit = Math.max(2, Math.floor(106 / maxCpu))
-  const hasNotes = frames.some(({ nodes = [] }) => nodes.some(({ note, capacity }) => note || capacity?.shows))
-  const hasMemory = frames.some(({ nodes = [] }) => nodes.some(({ capacity }) => capacity?.shows))
   const nodes = new Map<string, Box>()
   const ids = [...all.keys()]
   let y = top
@@ -67,16 +65,10 @@ export function layOutPortraitNodes(frames: readonly LocalizedFrame[], top: numb
     const row = ids.slice(at, at + NODES_PER_ROW)
     const heights = row.map(id => (all.get(id)!.capacity?.cpu ?? 4) * unit)
     const floor = y + Math.max(...heights)
-    // Reserve room for the memory bar from the first step.
     row.forEach((id, nth) =>
-      nodes.set(
-        id,
-        hasMemory
-          ? { x: 26 + nth * 147, y: floor - heights[nth]!, w: 84, h: heights[nth]! }
-          : { x: edge + 16 + nth * pitch, y: floor - heights[nth]!, w: pitch - gap - 32, h: heights[nth]! },
-      ),
+      nodes.set(id, { x: edge + 16 + nth * pitch, y: floor - heights[nth]!, w: pitch - gap - 32, h: heights[nth]! }),
     )
-    y = floor + (hasNotes ? foot.note : foot.name) + between
+    y = floor + NAME_HEIGHT + between
   }
   return { nodes, unit, pitch, bottom: ids.length ? y - between : top }
 }

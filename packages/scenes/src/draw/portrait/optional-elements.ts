@@ -1,25 +1,12 @@
-import type { Clock, Figure } from '../../frames/frame.ts'
+import type { Figure } from '../../frames/frame.ts'
 import type { Writer } from '../../frames/program-by-writer.ts'
 import type { LocalizedFrame, Piece } from '../drawing-pieces.ts'
 import type { Localized } from '../localize.ts'
 import type { ExtrasRenderer } from '../optional-elements.ts'
 import type { Box } from '../shapes.ts'
-import { drawScoreLegend, drawScoreTable } from '../../compat/index.ts'
 import { createPiece } from '../drawing-pieces.ts'
-import { REQUESTS_WIDTH } from '../object-cards.ts'
-import { drawCloud, drawComponentSymbols, drawEtcd, drawVisitor, formatDuration } from '../optional-elements.ts'
-import {
-  createPath,
-  createRect,
-  createSymbol,
-  createText,
-  faint,
-  getActorId,
-  ink,
-  paper,
-  soft,
-  splitInTwoLines,
-} from '../shapes.ts'
+import { drawCloud, drawComponentSymbols, drawEtcd, drawVisitor } from '../optional-elements.ts'
+import { createSymbol, createText, getActorId, paper, soft, splitInTwoLines } from '../shapes.ts'
 import { drawStatusMessage } from '../status-message.ts'
 import { measureText } from '../text-metrics.ts'
 import { getMaxTextWidth, width } from './drawing-helpers.ts'
@@ -34,7 +21,6 @@ export interface ExtrasLayout {
   /** etcd's top right corner. */
   memory: { x: number; y: number }
   /** Top y of each element below the nodes. */
-  points: number
   numbers: number
   programs: number
   message: number
@@ -50,8 +36,6 @@ interface ExtrasContext {
   badges: ReadonlyMap<Writer, { place: Box }>
 }
 
-const pointsHeight = 236
-
 /** Places the optional elements, mostly below the nodes, and returns the view's height. */
 export function layOutExtras(
   frames: readonly LocalizedFrame[],
@@ -62,11 +46,6 @@ export function layOutExtras(
   const first = [...nodes.values()][0] ?? { x: 0, w: 142 }
   const outside = badges.get('cloud-controller-manager')?.place ?? { x: width / 2, w: width / 2 }
   const cloudX = Math.min(outside.x, width / 2)
-  // Steps with scores show only some of the nodes.
-  const judged = frames
-    .filter(({ points }) => points)
-    .flatMap(({ nodes: left = [] }) => left.map(({ id }) => nodes.get(id)!))
-  const pointsTop = Math.max(0, ...judged.map(({ y, h }) => y + h + 62))
   // Put the tag where the fewest lines come down from the cards.
   const getCentreX = ({ x, w }: Box) => x + w / 2
   const stems = [
@@ -80,12 +59,12 @@ export function layOutExtras(
   ]
   // A line to a node can start anywhere under its card, unless the tag covers most of it.
   const joined = frames.flatMap(({ messages = [], cards: shown = [] }) =>
-    shown.flatMap(({ id, asks }) => {
+    shown.flatMap(({ id }) => {
       const { x, w } = cards.get(id)!
       const isJoined = messages
         .map(({ from, to }) => [from, to].flat())
         .some(ends => ends.includes(id) && ends.some(end => nodes.has(end.split('/')[0]!)))
-      return isJoined ? [{ x, w: asks ? w - REQUESTS_WIDTH : w }] : []
+      return isJoined ? [{ x, w }] : []
     }),
   )
   const countCollisions = ({ x, w }: Pick<Box, 'x' | 'w'>) =>
@@ -96,7 +75,7 @@ export function layOutExtras(
     .flatMap(w => Array.from({ length: Math.floor((width - w - 20) / 2) }, (_, at) => ({ x: 10 + at * 2, w })))
     .reduce((best, one) => (countCollisions(one) < countCollisions(best) ? one : best))
 
-  let bottom = Math.max(end, pointsTop && pointsTop + pointsHeight + 2)
+  let bottom = end
   const reserve = (isThere: boolean, height: number) => {
     const top = bottom
     bottom += isThere ? height : 0
@@ -110,16 +89,10 @@ export function layOutExtras(
     has(({ programs }) => programs),
     60,
   )
-  const numbers =
-    reserve(
-      has(({ clock }) => clock),
-      104,
-    ) + 12
-  if (!has(({ clock }) => clock))
-    reserve(
-      has(({ figures }) => figures),
-      74,
-    )
+  const figuresTop = reserve(
+    has(({ figures }) => figures),
+    74,
+  )
   return {
     places: {
       tag: { ...tagAt, y: apiServer.y + apiServer.h, h: tag.h },
@@ -129,8 +102,7 @@ export function layOutExtras(
         ? { x: 0, y: balancer + 30 }
         : { x: first.x + first.w * 0.72 - 16, y: visitorTop + visitorHeight - 36 },
       memory: { x: width - 10, y: apiServer.y + apiServer.h },
-      points: pointsTop,
-      numbers,
+      numbers: figuresTop + 12,
       programs,
       message: apiServer.y + apiServer.h + tag.h + 6,
     },
@@ -141,7 +113,6 @@ export function layOutExtras(
 export function createExtrasRenderer(places: ExtrasLayout): ExtrasRenderer {
   return (frame, layout, translate, put, obstacles) => {
     obstacles.push(places.tag)
-    if (frame.clock) put(drawClock(frame.clock, places.numbers))
     frame.figures?.forEach((each, at, { length }) => put(drawFigure(each, (at * width) / length, places.numbers)))
     if (frame.cloud) {
       const { name, balancer } = frame.cloud
@@ -179,10 +150,6 @@ export function createExtrasRenderer(places: ExtrasLayout): ExtrasRenderer {
       const { x, y } = places.visitor
       put(drawVisitor(frame.visitor.name, x, y, !frame.cloud), { x, y, w: 32, h: 32, sides: true })
     }
-    if (frame.points) {
-      put(drawScoreTable(frame.points, translate, { x: 40, y: places.points, w: width - 80, h: pointsHeight }))
-      drawScoreLegend(frame, layout, translate).forEach(one => put(one))
-    }
     if (frame.message) put(drawStatusMessage(frame.message, layout, places.message))
     if (frame.programs) {
       put(
@@ -216,27 +183,6 @@ function drawNodeComponents(all: readonly { id: Writer; name: string }[], title:
     ],
     paper,
   )
-}
-
-/** Draws the elapsed time above a progress bar. */
-function drawClock({ label, seconds, marks, note }: Localized<Clock>, y: number): Piece {
-  const [left, length] = [6, width - 12]
-  const at = (mark: number) => Math.round(left + (mark / Math.max(...marks)) * length)
-  return createPiece('clock', { x: 0, y, w: width, h: 92 }, [
-    createText(left, y + (note ? 18 : 32), label, { fill: soft }),
-    ...(note ? [createText(left, y + 40, note, { weight: 650 })] : []),
-    createText(width - left, y + 36, formatDuration(seconds), { anchor: 'end', size: 38, weight: 700 }),
-    createRect(left, y + 50, length, 10, { r: 5, fill: faint }),
-    createRect(left, y + 50, Math.max(10, Math.min(length, at(seconds) - left)), 10, { r: 5, fill: ink }),
-    ...marks.flatMap(mark => [
-      createPath(`M${at(mark)} ${y + 46}v18`, { stroke: ink, width: 2.5, cap: 'butt' }),
-      createText(at(mark), y + 84, formatDuration(mark), {
-        anchor: at(mark) > width - 40 ? 'end' : 'middle',
-        fill: mark === seconds ? ink : soft,
-        weight: mark === seconds ? 700 : 500,
-      }),
-    ]),
-  ])
 }
 
 function drawFigure({ id, label, value, bound }: Localized<Figure>, x: number, y: number): Piece {

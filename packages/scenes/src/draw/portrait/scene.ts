@@ -2,7 +2,6 @@ import type { Translate } from '#client/translate'
 import type { SceneFrame } from '../../frames/frame.ts'
 import type { LocalizedFrame, StepDrawing } from '../drawing-pieces.ts'
 import type { PieceCanvas } from '../internals/piece-canvas.ts'
-import { drawPortraitChangeEvents } from '../../compat/index.ts'
 import { BASE_RENDERERS, drawChart } from '../charts/index.ts'
 import { drawEtcdMembers } from '../internals/etcd-members.ts'
 import { drawInternals } from '../internals/index.ts'
@@ -67,8 +66,6 @@ function layOutPortraitInternals(
   translate: Translate,
 ): PieceCanvas {
   switch (inside.program) {
-    case 'news':
-      return drawPortraitChangeEvents(inside, frame, frames, translate)
     case 'tape':
       return drawPortraitRevisionLog(inside, frame, frames, translate)
     case 'members':

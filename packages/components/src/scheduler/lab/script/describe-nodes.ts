@@ -79,7 +79,7 @@ function findWinningResource({ chart }: LabDecision): NodeResource | undefined {
   const winner = getChosenNode(chart)
   const decider = winner.score!.freeCpu > advantage.rival.score!.freeCpu ? 'cpu' : 'memory'
   return [winner, advantage.rival]
-    .flatMap(({ resource, resources = [] }) => [resource, ...resources])
+    .flatMap(({ resource, resources }) => [resource, ...resources])
     .find(
       ({ name, request, requested, allocatable }) => name === decider && request + requested >= allocatable * MIN_SHARE,
     )

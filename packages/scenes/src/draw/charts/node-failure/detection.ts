@@ -146,14 +146,13 @@ export function drawRules(step: FailureStep): void {
   addText(step, 'arrivals/label', visitorsLabel, t('answered'), style, fadeIn(written + CHANGE))
 
   const names = pods.map(({ name }) => name)
-  const backends = chart.backends ?? names.filter(name => name !== chart.pod)
   const centre = getCentre(wheel)
   const draw = (labels: readonly string[]) => [
     ...drawWheel(centre, wheel.w / 2, labels),
     ...drawNeedle({ wheel: centre, radius: wheel.w / 2 }, labels === names ? 24 : 56),
   ]
   const overlays = [createOverlay(wheel, draw(names), [MOVED, written], [], 2 * CHANGE)]
-  canvas.add('wheel', wheel, draw(backends), { ...fadeIn(written, 0), overlays })
+  canvas.add('wheel', wheel, draw(chart.backends), { ...fadeIn(written, 0), overlays })
 
   const title = createBox(wheel.x - 24, wheel.y - 32, wheel.w + 48, 28)
   addText(step, 'wheel/name', title, canvas.t('rules.name'), { size: 21, fill: getColour('kube-proxy') }, fadeIn(MOVED))

@@ -45,7 +45,7 @@ function getLostCardBox({ chart, pods, layout }: FailureStep): Box {
 
 /** Numbers the cards that count, and subtracts. Returns when the result appears, and how many pods are missing. */
 function addCount(step: FailureStep, start: number): { end: number; missing: number } {
-  const { canvas, chart, pods, t } = step
+  const { canvas, chart, t } = step
   const { cards, ring } = step.layout.count
   const counted = cards.filter(card => chart.stage === 'tolerated' || card !== getLostCardBox(step))
 
@@ -58,7 +58,7 @@ function addCount(step: FailureStep, start: number): { end: number; missing: num
     canvas.add(`count/${index}`, badge, shapes, popIn(start + index * COUNT_MS))
   }
 
-  const desired = chart.desiredReplicas ?? pods.length
+  const desired = chart.desiredReplicas
   const missing = desired - counted.length
   const end = start + counted.length * COUNT_MS
   const [x, y] = getCentre(ring)

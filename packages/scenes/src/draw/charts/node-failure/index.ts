@@ -7,7 +7,7 @@ import { drawEndpoints, drawRules, drawTaint } from './detection.ts'
 import { drawCreation, drawEviction, drawToleration } from './eviction.ts'
 import { getLayout } from './layout.ts'
 import { drawBinding, drawStart } from './placement.ts'
-import { drawHeartbeats, drawPowerCut, drawReturn } from './silence.ts'
+import { drawHeartbeats, drawPowerCut } from './silence.ts'
 import { drawTimeline } from './timeline.ts'
 
 const PICTURES: Record<NodeFailureChart['stage'], (step: FailureStep) => void> = {
@@ -22,8 +22,6 @@ const PICTURES: Record<NodeFailureChart['stage'], (step: FailureStep) => void> =
   scheduled: drawBinding,
   running: drawStart,
   repaired: drawTimeline,
-  back: drawReturn,
-  removed: drawReturn,
 }
 
 /** The pictures have room for this many replicas, besides the replacement. */

@@ -29,7 +29,7 @@ function addReplicas(step: FailureStep, getVerdictTime?: (index: number) => numb
 
   for (const [index, { name, node }] of pods.entries()) {
     const isLost = name === chart.pod
-    const isFull = getVerdictTime && chart.fullNodes?.includes(node)
+    const isFull = getVerdictTime && chart.fullNodes.includes(node)
     const jar = jars[index]!
     const options: Partial<Jar> = {
       lids: isLost && getVerdictTime ? [{ texts: [t('taint')] }] : [],
@@ -84,15 +84,12 @@ export function drawBinding(step: FailureStep): void {
   addMessage(step, 'wakes', watch, MOVED + CHANGE)
 
   const room: Partial<Jar> = {
-    capacity: chart.spare && { resource: 'cpu', amount: chart.spare.cpu, text: '' },
+    capacity: { resource: 'cpu', amount: chart.spare.cpu, text: '' },
     highlightsFree: true,
     verdict: { kind: 'passed', texts: [canvas.t('jar.fits')] },
   }
   addMachine(step, drawMachine(node, jars.at(-1)!, room), ({ role }) => fadeIn(role === 'verdict' ? found : MOVED))
-  if (chart.spare) addClue(step, 2, clue, t('spare', { count: chart.spare.cpu }), found + CHANGE)
-
-  // An earlier release's script binds and starts the pod in one step.
-  if (listRunningPods(step).some(pod => pod.name === name)) addStartedPod(step, sent + ARROW_MS + LEAD)
+  addClue(step, 2, clue, t('spare', { count: chart.spare.cpu }), found + CHANGE)
 
   const card = cards.at(-1)!
   const colour = getColour('kube-scheduler')
@@ -105,9 +102,9 @@ export function drawBinding(step: FailureStep): void {
 }
 
 function addCopies(step: FailureStep, start: number): void {
-  const { canvas, chart, layout, pods, t } = step
+  const { canvas, chart, layout, t } = step
   const { copies } = layout.placement
-  const share = t('share', { count: listRunningPods(step).length, total: chart.desiredReplicas ?? pods.length })
+  const share = t('share', { count: listRunningPods(step).length, total: chart.desiredReplicas })
   const style = { size: 30, weight: 500 }
   const x = copies.x + copies.w - measureLabel(t('copies'), style) - 4
 

@@ -57,13 +57,13 @@ export function addSilenceLabel(step: FailureStep): void {
 }
 
 /** Both layers, without what changes in the machine. */
-function addLayers(step: FailureStep, podCard: Shape[]): void {
+function addLayers(step: FailureStep): void {
   const { canvas, t } = step
   const { board, node, pod, machine } = step.layout.silence
 
   addBoard(step, board, t('believed'))
   canvas.add('card/node', node, drawNodeCard(step, node, { status: READY }))
-  canvas.add(`card/${step.chart.pod}`, pod, podCard)
+  canvas.add(`card/${step.chart.pod}`, pod, drawPodCard(pod, step.chart.pod, 'ready', { kind: 'Pod', status: READY }))
 
   const style = { size: 21, weight: 700, fill: paper }
   const tab = createBox(CORNER_X + 22, machine.y - TAB_HEIGHT, measureLabel(t('actual'), style) + 24, TAB_HEIGHT)
@@ -81,7 +81,6 @@ function addJar(step: FailureStep, motion: Motion | false): void {
   const [x, y] = getCentre(jar)
 
   addMachine(step, drawMachine(chart.node, jar, {}, isLost), () => motion)
-  if (chart.stage === 'removed') return
 
   const pod = drawPod([x, y - 3], 44, chart.pod, chart.stage === 'healthy' ? 'ready' : 'lost')
   canvas.add(`pod/${chart.pod}`, jar, [pod, isLost ? createCross(x + 38, y - 30, 15) : []], motion)
@@ -147,14 +146,10 @@ function addRenewal(step: FailureStep): void {
   addMessage(step, 'writes', `M${CORNER_X} ${layOutPulse(step).y}V${node.y + node.h + 2}`, LEAD)
 }
 
-function drawReadyPodCard({ chart, layout }: FailureStep): Shape[] {
-  return drawPodCard(layout.silence.pod, chart.pod, 'ready', { kind: 'Pod', status: READY })
-}
-
 export function drawHeartbeats(step: FailureStep): void {
   const { period } = step.chart
 
-  addLayers(step, drawReadyPodCard(step))
+  addLayers(step)
   addJar(step, false)
   addHeartbeats(step)
   addRenewal(step)
@@ -175,7 +170,7 @@ export function drawPowerCut(step: FailureStep): void {
   const { box, y, label } = layOutPulse(step)
   const end = box.x + 72
 
-  addLayers(step, drawReadyPodCard(step))
+  addLayers(step)
   addJar(step, fadeIn(LEAD))
 
   const lastBeat = createPath(`M${box.x - 16} ${y}${traceBeat(box.x + 24)}H${end}`, { stroke: alive, width: 5 })
@@ -198,21 +193,4 @@ export function drawPowerCut(step: FailureStep): void {
     seconds: [chart.previous, chart.now],
     ...SILENCE,
   })
-}
-
-/** The node is back. Only scripts from earlier releases go this far. */
-export function drawReturn(step: FailureStep): void {
-  const { canvas, chart, t } = step
-  const { pod, jar, stopwatch } = step.layout.silence
-  const isRemoved = chart.stage === 'removed'
-  const status = { text: isRemoved ? t('deleted') : 'Terminating', colour: soft }
-
-  addLayers(step, drawPodCard(pod, chart.pod, 'terminating', { kind: 'Pod', status }))
-  addJar(step, false)
-  addHeartbeats(step)
-  if (isRemoved) addMessage(step, 'writes', `M${jar.x + jar.w - 24} ${jar.y}V${pod.y + pod.h + 2}`, LEAD)
-  else addRenewal(step)
-
-  const silence = `${canvas.frame.clock?.label ?? ''}\n${formatSeconds(step, chart.now)}`
-  addText(step, 'silence/total', stopwatch, silence, { size: 26 })
 }

@@ -125,13 +125,12 @@ function addVisitors(step: FailureStep, { key, box, start, duration }: Phase, la
   canvas.add(`${key}/label`, label, [text], fadeIn(start + duration))
 }
 
-/** The pod at one end of the bar, above the time of day if the script has one. */
+/** The pod at one end of the bar, above the time of day. */
 function drawEnd({ chart, t }: FailureStep, centre: Point, seconds: number): Shape[] {
   const pod =
     seconds > 0
       ? drawPod(centre, POD_RADIUS, chart.replacement!.name, 'ready')
       : drawPod(centre, POD_RADIUS, chart.pod, 'lost')
-  if (chart.timeOfDay === undefined) return pod
 
   const minutes = Math.round((chart.timeOfDay + seconds) / 60)
   const time = t('time', { hour: Math.floor(minutes / 60), minute: String(minutes % 60).padStart(2, '0') })

@@ -2,8 +2,8 @@ import type { ClusterAction } from './action-history.ts'
 import type { ClusterRun } from './cluster-run.ts'
 /**
  * Encodes a running cluster as a URL fragment. Users store links, so `open-link.ts` must always read every format:
- * 1. Since commit 61ca5fd: a compressed `LinkV1` as JSON. It names the initial scene step, whose state is frozen in
- * `link-baselines.json`, and lists the actions to replay.
+ * 1. A compressed `LinkV1` as JSON (`migrations/open-link-v1.ts`). It names the initial scene step, whose state is
+ * frozen in `link-baselines.json`, and lists the actions to replay.
  * 2. `2.`, a four-character checksum and a compressed `LinkV2` as JSON. It holds the cluster itself, as a diff against
  * one of those steps.
  * Never change `link-baselines.json`, the `Snapshot` fields or the encodings in `json-diff.ts` and `link-codec.ts`. Add

@@ -12,7 +12,7 @@ function toBase64Url(bytes: Uint8Array) {
     .replaceAll('=', '')
 }
 
-function fromBase64Url(text: string): Uint8Array {
+export function fromBase64Url(text: string): Uint8Array {
   if (text.length > MAX_ENCODED_LENGTH) throw new RangeError('The link is too long')
   return Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), char => char.charCodeAt(0))
 }
@@ -22,14 +22,6 @@ function computeChecksum(text: string): string {
   let hash = 0x811c9dc5
   for (const char of text) hash = Math.imul(hash ^ char.charCodeAt(0), 0x01000193) >>> 0
   return toBase64Url(Uint8Array.of(hash >>> 16, hash >>> 8, hash))
-}
-
-/**
- * Format 1 is raw deflate from the browser's CompressionStream.
- * @throws Error if the input is damaged
- */
-export async function decompressLinkV1(text: string): Promise<string> {
-  return strFromU8(inflateSync(fromBase64Url(text)))
 }
 
 export async function compressLink(text: string): Promise<string> {

@@ -1,48 +1,22 @@
 /** Opens a link to a running cluster. The formats are described in `create-link.ts`. */
 import type { Simulation } from '#cluster/simulation'
 import type { SceneFrame } from '#scenes/frames'
-import type { ClusterAction } from './action-history.ts'
 import type { ClusterRun } from './cluster-run.ts'
 import type { LinkV2 } from './create-link.ts'
 import type { LinkState, VisibleItems } from './snapshot.ts'
 import { takeSnapshot } from '#scenes/script'
 import { DEFAULT_CHECKPOINT } from '#scenes/slide'
-import { createRun, seekRun, syncRun } from './cluster-run.ts'
+import { createRun, seekRun } from './cluster-run.ts'
 import { removeEvents } from './create-link.ts'
 import { applyJsonDiff } from './json-diff.ts'
 import { getBaseline, hasBaseline } from './link-baselines.ts'
-import { decompressLink, decompressLinkV1 } from './link-codec.ts'
+import { decompressLink } from './link-codec.ts'
+import { openLinkV1 } from './migrations/open-link-v1.ts'
 import { restoreSnapshot } from './restore-snapshot.ts'
 import { getSwitches } from './switches.ts'
 
 /** Why a link can't be opened: it is damaged, or a newer version created it. */
 export type LinkError = 'broken' | 'later'
-
-/** Two simulated days. */
-const MAX_REPLAY_MS = 172_800_000
-
-/** Format 1: a history position. Its actions are stored as `deeds`. */
-interface LinkV1 {
-  history: { beginning: string; deeds: readonly ClusterAction[] }
-  now: number
-}
-
-interface OpenedLink {
-  run: ClusterRun
-  seen: VisibleItems
-}
-
-/**
- * Restores the initial objects exactly, then replays the same requests on the current simulator. Timing, random names
- * and the outcome of corrected rules may differ from the original run.
- */
-async function openLinkV1({ history: { beginning, deeds }, now }: LinkV1): Promise<OpenedLink> {
-  const { cluster, seen } = await getBaseline(beginning)
-  if (!(now - cluster.now <= MAX_REPLAY_MS)) throw new RangeError('The link exceeds the maximum replay time')
-  const run = createRun(beginning, restoreSnapshot(cluster))
-  syncRun(run, { history: { beginning, actions: deeds }, now })
-  return { run, seen }
-}
 
 /** Restores the stored state exactly. Actions are replayed on the current simulator only after a rewind. */
 async function openLinkV2({
@@ -53,7 +27,7 @@ async function openLinkV2({
   done = 0,
   now,
   isQuiet,
-}: LinkV2): Promise<OpenedLink> {
+}: LinkV2): Promise<{ run: ClusterRun; seen: VisibleItems }> {
   const base = await getBaseline(from)
   const before = applyJsonDiff(isQuiet ? removeEvents(base) : base, began) as LinkState
   const run = createRun(beginning, restoreSnapshot(before.cluster))
@@ -85,7 +59,7 @@ export async function openLink(text: string): Promise<{ run: ClusterRun; frame: 
   try {
     const { run, seen } = version
       ? await openLinkV2(JSON.parse(await decompressLink(text.slice(2))))
-      : await openLinkV1(JSON.parse(await decompressLinkV1(text)))
+      : await openLinkV1(text)
     return { run, frame: createInitialFrame(run.cluster, seen) }
   } catch {
     // Format 1 has no checksum, so a damaged link can fail at any stage, with any error.

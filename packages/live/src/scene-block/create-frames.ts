@@ -31,7 +31,7 @@ export function formatCommand({ text }: SceneCommand): string {
 /** A numbered caption applies only while the command has as many clicks as when it was written. */
 function matchesClickCount(total: number | undefined, command: SceneStep['command']): boolean {
   if (total === undefined || total === command?.total) return true
-  // Earlier releases had no click for a late end.
+  // A block in a stored slides.md can count its clicks without the one for a late end.
   return command?.hasLateEnd === true && total === command.total - 1
 }
 

@@ -11,7 +11,7 @@ type ExerciseSetup = Pick<PageExercise, 'id' | 'begin' | 'seconds'>
 export interface SavedWork {
   moment: HistoryPosition
   hint: number
-  /** Missing in the work of earlier releases. */
+  /** Stored work can lack this field. */
   inspected?: readonly string[] | undefined
 }
 

@@ -19,19 +19,12 @@ function decodeUrl(text: string): string {
   }
 }
 
-/** Steps of earlier releases that no longer exist, and the step that replaces each. */
-const REMOVED_STEPS: ReadonlyMap<string, string> = new Map([
-  ['scheduler-decision/6', 'scheduler-decision/4'],
-  ['scheduler-decision/7', 'scheduler-decision/4'],
-])
-
 /**
  * A scene step such as `#node-lost/3` opens its cluster. Any other hash is a link (`packages/live/src/create-link.ts`), which
  * never contains a slash.
  */
 export async function resolveRoute(hash: string): Promise<PageRoute> {
-  const written = hash.replace(/^#/, '')
-  const text = REMOVED_STEPS.get(written) ?? written
+  const text = hash.replace(/^#/, '')
   const practice = /^(?:task\/(.+)|tasks|sheet)$/.exec(text)
   if (practice)
     return {

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { unzipSync, zipSync } from 'fflate'
 import { imageSize } from 'image-size'
-import { afterAll, afterEach, beforeEach, expect, it } from 'vitest'
+import { afterAll, afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { resolveProjectPath } from '#base/paths'
 import { copyEditor } from '../../packages/cli/src/site/copy-editor.ts'
 import { expectPondSlides, POND_ARTICLE } from '../../packages/formats/test/pptx/pond-article.ts'
@@ -147,6 +147,57 @@ it('restores unsaved work that release 9b7368f stored', async () => {
   expect(unzipSync(await download(/^Save$/))).toEqual({
     'a.md': new TextEncoder().encode(text),
     'a-1.png': new Uint8Array(photo),
+  })
+})
+
+describe('an article that can’t be compiled', () => {
+  const HIDE = '<!-- slide: this, hide -->'
+  const text = `${LESSON}\n![Pond](a-1.png)\n\n## Exam\n\n${HIDE}\n\nZQ\n\n## Key\n\n<!-- slide: this, hide only -->\n\nZQ\n`
+  const bytes = new TextEncoder().encode(text)
+  const readPhoto = async () =>
+    new Uint8Array(await readFile(resolveProjectPath('tests/fixtures/image-metadata/photo.png')))
+
+  async function expectTextAndError(): Promise<void> {
+    await expect.poll(() => page.getByRole('alert').textContent()).toMatch(/\b11\b.*slide: hide start/)
+    expect(await getTextbox().inputValue()).toBe(text)
+    expect(await readTitles()).toEqual([])
+  }
+
+  it('opens from a file in place of another article, and is saved', async () => {
+    await dropFile('other.md', LESSON)
+    await expect.poll(readTitles).toContain('Frogs')
+
+    await dropFile('a.md', text)
+    await expectTextAndError()
+
+    await getTextbox().fill(`${text}More.`)
+    expect((await download(/^Save$/)).toString()).toBe(`${text}More.`)
+  })
+
+  it('opens from a ZIP, and has its slides once it is fixed', async () => {
+    const photo = await readPhoto()
+    await dropFile('a.zip', zipSync({ 'a.md': bytes, 'a-1.png': photo }))
+    await expectTextAndError()
+
+    const fixed = text.replaceAll(
+      /<!-- slide: this.*\n\nZQ/g,
+      '<!-- slide: hide start -->\nZQ\n<!-- slide: hide end -->',
+    )
+    await getTextbox().fill(fixed)
+    await page.locator('.thumb img').waitFor()
+    expect(await page.locator('.grid').textContent()).not.toContain('ZQ')
+    expect(unzipSync(await download(/^Save$/))).toEqual({ 'a.md': new TextEncoder().encode(fixed), 'a-1.png': photo })
+  })
+
+  it('opens from unsaved work, and is saved with its files', async () => {
+    const photo = await readPhoto()
+    const files = [['a-1.png', Buffer.from(photo).toString('latin1')]]
+    const work = { name: 'a.md', text, saved: LESSON, packedAs: 'a.md', files }
+    await page.evaluate(json => sessionStorage.setItem('podium:unsaved', json), JSON.stringify(work))
+    await page.reload()
+
+    await expectTextAndError()
+    expect(unzipSync(await download(/^Save$/))).toEqual({ 'a.md': bytes, 'a-1.png': photo })
   })
 })
 

@@ -68,6 +68,13 @@ function openSlideAt(line: number) {
   )
 }
 
+// Passages come from the deck, so without one only the text field shows the article.
+watch(
+  () => article.problem?.line !== undefined && !deck.value,
+  lacksDeck => (isTyping.value ||= lacksDeck),
+  { immediate: true },
+)
+
 watch(
   () => props.opened,
   async () => {

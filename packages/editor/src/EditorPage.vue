@@ -170,13 +170,13 @@ useEventListener('keydown', (event: KeyboardEvent) => {
             {{ translate('hand-out') }}
           </button>
           <div v-if="isSharing" class="menu-list">
-            <button type="button" @click="printDeck(false)">
+            <button type="button" :disabled="!deck" @click="printDeck(false)">
               <b>{{ translate('print') }}</b><span>{{ translate('print-hint') }}</span>
             </button>
-            <button type="button" @click="printDeck(true)">
+            <button type="button" :disabled="!deck" @click="printDeck(true)">
               <b>{{ translate('print-lesson') }}</b><span>{{ translate('print-lesson-hint') }}</span>
             </button>
-            <button type="button" @click="downloadSlides">
+            <button type="button" :disabled="!deck" @click="downloadSlides">
               <b>{{ translate('single-file') }}</b><span>{{ translate('single-file-hint') }}</span>
             </button>
             <button type="button" :disabled="isExportingPptx || !deck" @click="downloadPptx(false)">
@@ -187,7 +187,7 @@ useEventListener('keydown', (event: KeyboardEvent) => {
             </button>
           </div>
         </div>
-        <button type="button" class="main" @click="present">
+        <button type="button" class="main" :disabled="!deck" @click="present">
           {{ translate('present') }}
         </button>
       </header>

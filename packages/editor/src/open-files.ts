@@ -8,6 +8,7 @@ import { isArchive, isArticle, isOutline } from '#formats/files'
 import { article, isChanged, isOpen, recompile, saveTarget, setArticle, sourceArchive } from './article-state.ts'
 import { storeFiles } from './asset-store.ts'
 import { translate } from './i18n.ts'
+import { deck } from './slidev-client.ts'
 import { callWorker } from './worker/client.ts'
 
 const getFileName = ({ path }: InputFile) => path.slice(path.lastIndexOf('/') + 1)
@@ -66,6 +67,12 @@ function addToArchive(assets: InputFile[]): void {
   sourceArchive.value = { ...sourceArchive.value, files: [...files.values()] }
 }
 
+/** The previous article's slides must not stay beside one that can't be compiled. */
+async function compileOpenedArticle(): Promise<void> {
+  await recompile()
+  if (article.problem) deck.value = undefined
+}
+
 async function loadFiles(input: InputFile[], target: SaveTarget | undefined): Promise<boolean> {
   const plain = input.filter(({ path }) => !isArchive(path))
   const { files: unpacked, notices } = await unpackAll(input.filter(({ path }) => isArchive(path)))
@@ -90,7 +97,7 @@ async function loadFiles(input: InputFile[], target: SaveTarget | undefined): Pr
   }
   article.notices = notices
   void callWorker('files', { files: storeFiles(files) })
-  void recompile()
+  void (source ? compileOpenedArticle() : recompile())
   return true
 }
 

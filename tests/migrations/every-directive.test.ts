@@ -1,4 +1,4 @@
-/** What the directives of 79d6fb1c must keep doing, after the changelog's steps. How sections are split and laid out may change. */
+/** What the config and directives of 79d6fb1c must keep doing, under today's names. How sections are split and laid out may change. */
 import * as fs from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -55,17 +55,6 @@ const ARTICLE_TEXT = ['The males arrive first', 'Their gills disappear', 'The de
 const SPEAKER_NOTES = ['Ask who has seen frogspawn', 'own tank']
 const HIDDEN = ['Exam answers', 'Marking scheme', 'lungs', 'cat took the most']
 
-const MIGRATED = readText(ARTICLE)
-  .replace(/<!-- slide: this, hide -->(\n\n.*)/, '<!-- slide: hide start -->$1\n\n<!-- slide: hide end -->')
-  .replace('slide: story', 'slide: recording')
-  .replace('slide: task', 'slide: exercise')
-
-it('stops at the hidden slide of an article of 79d6fb1c, and writes nothing', async () => {
-  using output = fs.mkdtempDisposableSync(join(tmpdir(), 'every-directive-'))
-  await expect(compileArticle(ARTICLE, { outDir: output.path })).rejects.toThrow('slide: hide start')
-  expect(fs.readdirSync(output.path)).toEqual([])
-})
-
 describe('an article that uses every directive of 79d6fb1c', () => {
   let folder: string
   let deck: ReturnType<typeof readDeck>
@@ -73,14 +62,9 @@ describe('an article that uses every directive of 79d6fb1c', () => {
 
   beforeAll(async () => {
     folder = fs.mkdtempSync(join(tmpdir(), 'every-directive-'))
-    const article = join(folder, 'lesson/directives.md')
-    const outDir = join(folder, 'output')
-    fs.cpSync(join(RELEASE, 'lesson'), join(folder, 'lesson'), { recursive: true })
-    fs.writeFileSync(article, MIGRATED)
-
-    const { warnings } = await compileArticle(article, { outDir })
+    const { warnings } = await compileArticle(ARTICLE, { outDir: folder })
     if (warnings.length > 0) throw new Error(warnings.join('\n'))
-    deck = readDeck(outDir, 'directives.md')
+    deck = readDeck(folder, 'directives.md')
   })
   afterAll(() => fs.rmSync(folder, { recursive: true, force: true }))
 
@@ -99,7 +83,7 @@ describe('an article that uses every directive of 79d6fb1c', () => {
   })
 
   it('publishes article text, but neither speaker notes nor hidden content', () => {
-    const { publicBlocks } = compile(MIGRATED, { file: 'directives.md' })
+    const { publicBlocks } = compile(readText(ARTICLE), { file: 'directives.md' })
     expect(findIn(JSON.stringify(publicBlocks), [...ARTICLE_TEXT, ...SPEAKER_NOTES, ...HIDDEN])).toEqual(ARTICLE_TEXT)
     expect(findIn(deck.text, HIDDEN)).toEqual([])
   })

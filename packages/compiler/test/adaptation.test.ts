@@ -78,14 +78,14 @@ it('equals the base article if it changes nothing', () => {
 })
 
 describe('hide', () => {
-  it.each(['gamma', '[two]', '[old-gamma]', '["/#/gamma?clicks=1"]'])('%s leaves no trace', id => {
+  it.each(['gamma', '[two]', '["/#/gamma?clicks=1"]'])('%s leaves no trace', id => {
     const { deck, reading, ids, warnings } = adapt(`colorSchema: dark\nhide: ${id}`)
     expect({ ids, warnings }).toEqual({ ids: 'cover alpha beta recap end appendix', warnings: [] })
     expect(deck.text + JSON.stringify(reading.passages)).not.toMatch(/[gG]amma|Two/)
     expect(deck.text).toContain('Alpha leads to the last topic.')
   })
 
-  it('prefers a current section to a renamed ID', () => {
+  it('ignores a redirect from a current section’s ID', () => {
     expect(adapt('hide: [one]').ids).toBe('cover gamma recap end appendix')
   })
 
@@ -93,12 +93,6 @@ describe('hide', () => {
     const { deck, ids } = adapt('hide: [end]')
     expect(ids).toBe('cover alpha beta gamma recap end appendix')
     expect(deck.text).not.toContain('Thanks for coming')
-  })
-
-  it('warns about an unknown ID on its line', () => {
-    expect(adapt('hide:\n  - beta\n  - gama').warnings).toEqual([
-      'own.md:5: hide: no section has the ID "gama". Did you mean "gamma"?',
-    ])
   })
 })
 

@@ -62,8 +62,8 @@ describe('slide: this', () => {
     const all = getTitles(code(''))
     expect(all.length).toBeGreaterThan(3)
     expect(getTitles(code('<!-- slide: this 2, title Mine -->'))).toEqual(all.with(1, 'Mine'))
-    expect(getTitles(code('<!-- slide: this 99, hide -->'))).toEqual(all)
-    expect(getWarnings(code('<!-- slide: this 99, hide -->'))[0]).toContain('slide: this 99 matches no slide')
+    expect(getTitles(code('<!-- slide: this 99, text -->'))).toEqual(all)
+    expect(getWarnings(code('<!-- slide: this 99, text -->'))[0]).toContain('slide: this 99 matches no slide')
   })
 
   it('merges a slide with the next, or gives a notice if they do not fit', () => {

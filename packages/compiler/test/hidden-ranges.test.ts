@@ -71,21 +71,19 @@ describe('a hidden range', () => {
     expectHidden(`Pub1\n\n«\n\n${'---\n\nZQ\n\n'.repeat(5)}»\n\nPub2\n\nNote: ZQ`, ['ambiguous-hide'])
   })
 
-  it.each([
-    ['»', 'ambiguous-hide'],
-    ['<!-- slide: hide begin -->', 'invalid-directive'],
-    ['<!-- slide: hide start here -->', 'invalid-directive'],
-  ])('hides the section of %s, with a warning', (marker, code) => {
-    expectHidden(`ZQ\n\n${marker}\n\nZQ\n\n## Toads\n\nPub1`, [code])
+  it('hides the section of an end without a start, with a warning', () => {
+    expectHidden('ZQ\n\n»\n\nZQ\n\n## Toads\n\nPub1', ['ambiguous-hide'])
   })
 
-  it.each([
-    ['»', 'ambiguous-hide'],
-    ['<!-- Slide: Hide End -->', 'ambiguous-hide'],
-    ['<!-- slide: hide stop -->', 'invalid-directive'],
-    ['<!-- slide: hide, end -->', 'ambiguous-hide'],
-  ])('warns once about %s above a heading', (marker, code) => {
-    expectHidden(`ZQ\n\n${marker}\n\n## Toads\n\nPub1`, [code])
+  it.each(['»', '<!-- Slide: Hide End -->', '<!-- slide: hide, end -->'])(
+    'warns once about %s above a heading',
+    marker => {
+      expectHidden(`ZQ\n\n${marker}\n\n## Toads\n\nPub1`, ['ambiguous-hide'])
+    },
+  )
+
+  it.each(['hide begin', 'hide start here', 'hide stop', 'hide-start', 'start hide'])('rejects slide: %s', marker => {
+    expect(() => compileBody(`<!-- slide: ${marker} -->\n\nZQ`)).toThrow('To hide a range, write exactly')
   })
 
   it.each([
@@ -94,7 +92,7 @@ describe('a hidden range', () => {
     'Pub1 <!-- ZQ\n\n«\n\nZQ\n\n»\n\nZQ -->',
   ])('keeps the comment around it private in %j', body => expectHidden(body, []))
 
-  it.each(['slide: hide-start', 'Slide: Hide Begin', 'hide start', 'slide: start hide'])('warns about %s', marker => {
+  it.each(['Slide: Hide Begin', 'hide start'])('warns about %s', marker => {
     expect(compileBody(`<!-- ${marker} -->\n\nText.`).warnings).toMatchObject([{ line: 5 }])
   })
 

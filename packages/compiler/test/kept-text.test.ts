@@ -126,13 +126,13 @@ describe('placeholders', () => {
   })
 
   it.each([
-    ['cp <source>', 'cp'],
-    ['mv **<source>** <target>', 'mv-target'],
-    ['The <table> of $x$', 'the-of-x'],
-    ['rm \\<source> <input>', 'rm-source'],
+    ['cp <source>', 'cp-source'],
+    ['mv **<source>** <target>', 'mv-source-target'],
+    ['The <table> of $x$', 'the-table-of-x'],
+    ['rm \\<source> <input>', 'rm-source-input'],
     ['cp <source> {#copy}', 'copy'],
-    ['<input>', 'slide'],
-  ])('keeps the released ID of the heading %s', (heading, id) => {
+    ['<input>', 'input'],
+  ])('keeps the placeholders in the ID of the heading %s', (heading, id) => {
     const deckConfig = { ...DECK, slides: { [id]: { minutes: 2 } } }
     const { slides, warnings } = compile(`# T\n\n## ${heading}\n\nSee [this](#${id}).`, { ...OPTIONS, deckConfig })
     expect(slides[1]!.alias).toBe(id)
@@ -145,10 +145,10 @@ describe('placeholders', () => {
     sentence => expect(getSectionText(sentence)).toBe(sentence),
   )
 
-  it("accepts a list item's released config key", () => {
+  it("keeps the placeholder in a list item's config key", () => {
     const source = '# T\n\n## A\n\n- **cp <source>**: copies\n- **mv**: moves\n- **rm**: removes'
-    const deckConfig = { ...DECK, slides: { 'a/cp': { minutes: 2 } } }
-    expect(compile(source, { ...OPTIONS, deckConfig }).slides.map(({ id }) => id)).toContain('a/cp')
+    const deckConfig = { ...DECK, slides: { 'a/cp-source': { minutes: 2 } } }
+    expect(compile(source, { ...OPTIONS, deckConfig }).slides.map(({ id }) => id)).toContain('a/cp-source')
   })
 
   it.each([

@@ -89,6 +89,11 @@ describe('hide with this', () => {
     })
   })
 
+  it('accepts the range that replaces it', () => {
+    const { text } = compileBody('<!-- slide: hide start -->\n\nZQ\n\n<!-- slide: hide end -->')
+    expect(text).not.toContain('ZQ')
+  })
+
   it('is text in code', () => {
     expect(compileBody(`Not \`${HIDE}\`.\n\n\`\`\`md\n${HIDE}\n\`\`\``).text).toContain('this, hide')
   })

@@ -21,7 +21,7 @@ Tadpoles eat algae.
 
 Try it on the cluster.
 
-\`\`\`task
+\`\`\`exercise
 goal: Start the shop
 solved:
 - 3 pods -l app=shop ready

@@ -25,7 +25,7 @@ export interface Directive {
   captionsFor?: string
   /** Excludes the section from all output. */
   hide?: true
-  /** Meant to end a hidden range, but has no start or is misspelled, so it hides its section. */
+  /** Meant to end a hidden range, but has no start, so it hides its section. */
   isRangeEnd?: true
   /** What follows, up to the next directive or heading, is for the presenter only. */
   skip?: true

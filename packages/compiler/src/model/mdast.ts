@@ -204,8 +204,8 @@ declare module 'mdast' {
     startLine?: number
     title?: string
     marks?: LineMarks
-    /** The offsets in `value` at which a line went that had only a mark. A hidden slide's excerpts count its break. */
-    droppedBreaks?: number[]
+    /** Marks were taken out of its text. */
+    hadMarks?: true
     /** The warning that says why its file isn't in it. */
     problem?: string
     /** The line range of this part within the full code block. */

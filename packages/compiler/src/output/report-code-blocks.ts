@@ -16,7 +16,7 @@ const EMPTY_MESSAGE = 'this code block is empty. Add its code, name a file with 
 
 /** An option such as `src=` can stand for the code, and a mark may have been all that the block had. */
 function hasLostContent({ data }: Code): boolean {
-  return data?.droppedBreaks !== undefined || (data?.options ?? []).some(({ name }) => isRelevantOption(name))
+  return data?.hadMarks === true || (data?.options ?? []).some(({ name }) => isRelevantOption(name))
 }
 
 function reportBlock(code: Code, article: Article): void {

@@ -160,7 +160,9 @@ export function mergeAfterPause(a: Slide, b: Slide): Slide | undefined {
 }
 
 export function isMergeable(slide: Slide): boolean {
-  const { layout, config, props, body } = slide
+  const { layout, config, props, body, listKey } = slide
+  // A list's named item keeps its own slides.
+  if (listKey !== undefined) return false
   if (body.some(({ data }) => data?.missing) || findCallouts(parseContent(body))) return false
 
   return LAYOUTS[layout].canMerge === true && !config.layout && !isIllustrated(slide) && Object.keys(props).length === 0

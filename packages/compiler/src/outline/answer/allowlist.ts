@@ -32,7 +32,7 @@ function normalizeLink(url: string): string {
 /** `outlineLinks` are those of the outline that the prompt shows too. */
 export function createAllowlist({ blocks, imagePaths }: CitedArticle, outlineLinks: readonly string[] = []): Allowlist {
   const nodes = blocks.map(({ node }) => node)
-  // `imagePaths` also has the images of hidden slides.
+  // `imagePaths` also has the images that aren't published.
   const images = findNodes(nodes, 'image').flatMap(({ url }) => imagePaths.get(url) ?? [])
   const links = [
     ...outlineLinks,

@@ -91,7 +91,7 @@ const RE_DIV_FENCE = /^\s*:{3,}(?!:)\s*(\S)?/
 const RE_TAG_LINE = /^\s*(?:<|\{\{[<%]\s*|\{%-?\s*)(\/|end)?([a-z][\w-]*)(?![\w-])[^<]*$/i
 
 /** Finds `:::` blocks, and elements whose tags have lines of their own. */
-export function findContainers(lines: string[], codeBlocks: Lines[]): Lines[] {
+function findContainers(lines: string[], codeBlocks: Lines[]): Lines[] {
   const containers: Lines[] = []
   const open: { name: string; first: number }[] = []
   for (const [index, text] of lines.entries()) {

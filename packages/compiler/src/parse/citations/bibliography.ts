@@ -11,10 +11,6 @@ export async function loadBibtexParser(source: string): Promise<void> {
   parser = core.plugins
 }
 
-export function getLoadedBibtexParser(): typeof plugins | undefined {
-  return parser
-}
-
 /** Node can load it in the middle of a compilation. */
 function requireParser(): typeof plugins {
   const require = globalThis.process.getBuiltinModule('node:module').createRequire(import.meta.url)

@@ -71,11 +71,9 @@ export function readCodeMarks(code: Code): Code {
   const hasDelimiters = code.value.includes('*!*') && code.value.includes('*/!*')
   const lines: { text: string; kinds: MarkKind[] }[] = []
   const unknown: NodeOption[] = []
-  const droppedBreaks: number[] = []
   /** The index of the line before which each kind of mark ends. */
   const ends: Record<MarkKind, number> = { added: 0, removed: 0, highlighted: 0 }
   let isInRange = false
-  let offset = 0
 
   function startMark(mark: string): void {
     const [, name = '', count = 1] = RE_MARK.exec(mark) ?? []
@@ -84,12 +82,11 @@ export function readCodeMarks(code: Code): Code {
     else unknown.push({ name: `[!code ${mark}]`, value: '' })
   }
 
-  for (const [index, line] of written.entries()) {
+  for (const line of written) {
     const command = readMarkLine(line, hasDelimiters)
     if (command) {
       if (command === 'next-line') startMark('highlight')
       else isInRange = command === 'start'
-      if (index === written.length - 1 && !hasDelimiters) droppedBreaks.push(offset)
       continue
     }
 
@@ -99,12 +96,9 @@ export function readCodeMarks(code: Code): Code {
     marks.forEach(startMark)
 
     // Alone on its line, a mark is for the next one.
-    if (marks.length > 0 && text === '') {
-      droppedBreaks.push(offset)
-      continue
-    }
+    if (marks.length > 0 && text === '') continue
+
     lines.push({ text, kinds: (Object.keys(ends) as MarkKind[]).filter(kind => lines.length < ends[kind]) })
-    offset += text.length + 1
   }
 
   const value = lines.map(({ text }) => text).join('\n')
@@ -113,5 +107,5 @@ export function readCodeMarks(code: Code): Code {
   const list = (kind: MarkKind) => lines.flatMap(({ kinds }, index) => (kinds.includes(kind) ? index : []))
   const highlights = [list('highlighted')].filter(step => step.length > 0)
   const marks = { added: list('added'), removed: list('removed'), highlights }
-  return withData({ ...code, value }, { marks, droppedBreaks, options: [...(code.data?.options ?? []), ...unknown] })
+  return withData({ ...code, value }, { marks, hadMarks: true, options: [...(code.data?.options ?? []), ...unknown] })
 }

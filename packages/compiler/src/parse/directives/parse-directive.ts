@@ -13,7 +13,7 @@ export interface ParsedDirective {
 const DIRECTIVE_NAMES = [...DIRECTIVES.keys()]
 const RE_NAME = /^[\s,]*([a-z][\w-]*)[ \t]*[:=]?[ \t]*/i
 const RE_REST = /[^\s,][^\n,]*/
-const RE_RANGE_END = /^hide\s+(?:end|stop)$/i
+const RE_RANGE_END = /^hide\s+end$/i
 /** The nested items of `captions` are private too. */
 const RE_PRIVACY_DIRECTIVE = /(?<![a-z])(?:hide|skip)(?![a-z])|[,\n]\s*captions\b/i
 const HIDDEN_SLIDE =

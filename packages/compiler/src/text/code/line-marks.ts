@@ -55,14 +55,13 @@ function moveMarks({ added, removed, highlights }: LineMarks, sourceIndexes: num
  */
 export function replaceCodeLines(code: Code, lines: string[], sourceIndexes: number[]): Code {
   const value = lines.join('\n')
-  const { marks, startLine, droppedBreaks } = code.data ?? {}
-  if (!marks && startLine === undefined && !droppedBreaks) return { ...code, value }
+  const { marks, startLine } = code.data ?? {}
+  if (!marks && startLine === undefined) return { ...code, value }
 
   const data = {
     ...code.data,
     marks: marks && moveMarks(marks, sourceIndexes),
     startLine: startLine === undefined ? undefined : startLine + (sourceIndexes[0] ?? 0),
-    droppedBreaks: undefined,
   }
   return { ...code, value, data }
 }

@@ -109,7 +109,7 @@ function hideEmptyGroups(parts: NamedPart[]): void {
 }
 
 /** Changes the targets of a part's `#id` links. A link whose target becomes undefined is replaced by its text. */
-export function rewriteLinks<T extends Pick<Part, 'blocks' | 'directives'>>(
+function rewriteLinks<T extends Pick<Part, 'blocks' | 'directives'>>(
   part: T,
   rewrite: (id: string) => string | undefined,
 ): T {

@@ -1,4 +1,4 @@
-/** Which images are public is known only once hidden slides are removed, so drawings get their photos in a second pass. */
+/** Which images are public is known only once the article is normalized, so drawings get their photos in a second pass. */
 import type { Nodes, RootContent } from 'mdast'
 import type { Article } from '../../model/article.ts'
 import type { PositionedDirective } from '../../model/directive.ts'
@@ -12,7 +12,7 @@ import { RE_CROP, withFile } from './resolve-images.ts'
 interface PhotoTracker {
   /** The lookup to normalize the article with. */
   findImage?: ImageLookup
-  /** Lists the still images of an article whose hidden parts are removed, as it spells them. */
+  /** Lists the public still images of a normalized article, as it spells them. */
   listPaths: (article: Article) => string[]
   /** Compiles each drawing that has an `<image>` again. */
   addToDrawings: (article: Article, photoPaths: readonly string[]) => Article

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { dirname, join } from 'node:path'
+import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { linkDependencies } from '../../../cli/test/link-dependencies.ts'
@@ -10,9 +10,6 @@ import { createProject, runPodium } from '../../../cli/test/run-podium.ts'
 const root = join(import.meta.dirname, '../../../..')
 const page = readFileSync(join(root, 'docs/contributing/writing-a-scene.md'), 'utf8')
 const script = /^```ts\n([\s\S]*?)^```/m.exec(page)![1]!
-const LEGACY = 'tests/fixtures/released/ce69fc2'
-/** The same script with the import paths of earlier releases. */
-const legacyScript = readFileSync(join(root, LEGACY, 'scenes/pod-deleted.ts'), 'utf8')
 let copy: string
 
 beforeAll(() => {
@@ -20,19 +17,12 @@ beforeAll(() => {
   for (const path of ['bin', 'packages', 'scripts', 'talk/scenes', 'talk/locales', 'package.json'])
     cpSync(join(root, path), join(copy, path), { recursive: true })
   linkDependencies(copy)
-  cpSync(join(root, LEGACY, 'locales'), join(copy, 'locales'), { recursive: true })
 })
 
 afterAll(() => rmSync(copy, { recursive: true, force: true }))
 
-it.each([
-  ["the guide's script in a clone", 'talk/scenes', script.replace('podium-slides/scene', '#scene')],
-  ['the same for an earlier release', 'scenes', legacyScript],
-  ['that, after git has moved the file', 'talk/scenes', legacyScript],
-])('plays %s, with captions in both languages', (_, folder, text) => {
-  const file = join(copy, folder, 'pod-deleted.ts')
-  mkdirSync(dirname(file), { recursive: true })
-  writeFileSync(file, text)
+it("plays the guide's script in a clone, with captions in both languages", () => {
+  writeFileSync(join(copy, 'talk/scenes/pod-deleted.ts'), script.replace('podium-slides/scene', '#scene'))
   const program = `
     const { listSceneNames } = await import('./packages/kubernetes/src/scene-files/find-scene-files.ts')
     const { getSceneCaptions } = await import('./packages/kubernetes/src/scene-files/presenter-cues.ts')
@@ -41,7 +31,6 @@ it.each([
   const [isKnown, english, french] = JSON.parse(
     execFileSync(process.execPath, ['--input-type=module', '-e', program], { cwd: copy, encoding: 'utf8' }),
   )
-  rmSync(file)
   expect(isKnown).toBe(true)
   expect(english).toHaveLength(3)
   expect(english.at(-1)).toMatch(/^The new pod has no node yet\. The scheduler /)

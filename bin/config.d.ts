@@ -4,7 +4,7 @@ type Exercise = any;
 export type Json = string | number | boolean | null | Json[] | {
     [key: string]: Json;
 };
-export type LayoutName = 'section' | 'question' | 'timeline' | 'figure' | 'figures' | 'steps' | 'step-rows' | 'cards' | 'pros-cons' | 'short-list' | 'long-list' | 'links' | 'bullets' | 'terminal' | 'tall-code' | 'code-drawing' | 'code' | 'bars' | 'table' | 'quote' | 'formula' | 'photo' | 'photo-half' | 'picture-text' | 'picture' | 'statement' | 'plain-list' | 'names' | 'name' | 'code-text' | 'cover' | 'placeholder' | 'comparison' | 'code-pair' | 'code-callouts' | 'stack' | 'end' | 'takeaways';
+export type LayoutName = 'section' | 'question' | 'timeline' | 'figure' | 'figures' | 'steps' | 'step-rows' | 'cards' | 'pros-cons' | 'short-list' | 'long-list' | 'links' | 'bullets' | 'terminal' | 'tall-code' | 'code-drawing' | 'code' | 'bars' | 'table' | 'quote' | 'formula' | 'photo' | 'photo-half' | 'picture-text' | 'picture' | 'statement' | 'cover' | 'placeholder' | 'comparison' | 'code-pair' | 'code-callouts' | 'stack' | 'end' | 'takeaways';
 /** A text in one or more languages, keyed by language code. */
 export type LocalizedText = Record<string, string>;
 /** Options for one slide, keyed by its heading id, or by `id/name` for an item of a name–description list. */

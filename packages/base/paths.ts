@@ -6,7 +6,6 @@ export {
   projectRoot,
   resolveProjectPath,
   REUSABLE_FOLDER_PREFIX,
-  toDisplayPath,
   toRelativeCssUrl,
   toViteFsUrl,
   workingDirectory,

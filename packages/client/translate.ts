@@ -1,4 +1,3 @@
 /** Formats the captions of scenes, which needs the ICU parser. */
-export { parseMessage } from './src/locales/parse-message.ts'
 export type { Language, Messages, Translate } from './src/locales/translate.ts'
-export { createTranslator, findMessage } from './src/locales/translate.ts'
+export { createTranslator } from './src/locales/translate.ts'

@@ -14,7 +14,6 @@ export type { RequestDetails, RequestStage } from './src/apiserver/request-effec
 export type { ApiRequest } from './src/apiserver/request-info.ts'
 export { getRequestInfo, isTrue } from './src/apiserver/request-info.ts'
 export { decodeProtobuf } from './src/apiserver/schema/protobuf.ts'
-export type { ApiServerOptions } from './src/apiserver/server.ts'
 export { addApiServer, getApiServer, isApiServerReady } from './src/apiserver/server.ts'
 export type { ApiResponse, Unstructured } from './src/apiserver/status-errors.ts'
 export {

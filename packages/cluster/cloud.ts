@@ -2,4 +2,3 @@
 export { addCloudControllerManager } from './src/cloud/cloud-controller-manager.ts'
 export type { Cloud } from './src/cloud/cloud-provider.ts'
 export { addCloud, deleteMachine, getCloud } from './src/cloud/cloud-provider.ts'
-export { nodeMonitorPeriod } from './src/cloud/node-lifecycle-controller.ts'

@@ -16,7 +16,7 @@ export { mayLeakToModel } from './src/outline/article-warnings.ts'
 /** Outlines: slides in the author's own words, which cite an article and are checked against it. */
 export type { CitedArticle, CitedArticleOptions } from './src/outline/cited-article.ts'
 export { readCitedArticle } from './src/outline/cited-article.ts'
-export type { OutlineDeck, SlideCitation } from './src/outline/compile-outline.ts'
+export type { OutlineDeck } from './src/outline/compile-outline.ts'
 export { compileOutline } from './src/outline/compile-outline.ts'
 export { createOutlinePrompt, DEFAULT_MINUTES, getScriptWordTarget } from './src/outline/create-prompt.ts'
 export { createStarterOutline } from './src/outline/create-starter.ts'
@@ -29,7 +29,7 @@ export { BARS_HINT } from './src/outline/report-near-misses.ts'
 export { reviewLines } from './src/outline/review.ts'
 export type { Rejection } from './src/outline/revision/check-edits.ts'
 export type { Draft, DraftSection, FormattedDraft, SlideNumbers } from './src/outline/revision/draft.ts'
-export { findSectionIndex, isKept, isPlaceholder } from './src/outline/revision/draft.ts'
+export { findSectionIndex, isPlaceholder } from './src/outline/revision/draft.ts'
 export {
   formatDraft,
   formatDrawing,

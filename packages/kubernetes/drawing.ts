@@ -27,17 +27,11 @@ export {
   drawVisitorLane,
   drawWheel,
   getPhasePoint,
-  getRingPoint,
   HIGHLIGHT,
   served,
   wrapText,
 } from '#scenes/charts'
-export type {
-  IllustrationDefinition,
-  IllustrationFrame,
-  IllustrationOverlay,
-  IllustrationPart,
-} from '#scenes/illustration'
+export type { IllustrationDefinition, IllustrationFrame, IllustrationPart } from '#scenes/illustration'
 export {
   addCaptions,
   createPart,

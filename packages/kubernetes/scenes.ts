@@ -83,4 +83,3 @@ export {
   takeSnapshot,
 } from '#scenes/script'
 export type { ScriptLine, Snapshot, Story } from '#scenes/script'
-export { readDefaultNodes, readDefaultPod } from '#snippets'

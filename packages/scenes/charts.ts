@@ -22,7 +22,7 @@ export {
   wrapAnywhere,
   wrapFittingText,
 } from './src/draw/charts/fit-text.ts'
-export { drawLoopArc, getPhasePoint, getRingPoint } from './src/draw/charts/loop-ring.ts'
+export { drawLoopArc, getPhasePoint } from './src/draw/charts/loop-ring.ts'
 export {
   CHANGE,
   count,

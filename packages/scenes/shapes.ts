@@ -36,4 +36,4 @@ export {
   splitInTwoLines,
   TERMINAL,
 } from './src/draw/shapes.ts'
-export { LABEL_SIZES, measureText } from './src/draw/text-metrics.ts'
+export { measureText } from './src/draw/text-metrics.ts'

@@ -1,1 +1,1 @@
-export { drawLoopArc, getPhasePoint, getRingPoint } from '#kubernetes/drawing'
+export { drawLoopArc, getPhasePoint } from '#kubernetes/drawing'

@@ -80,7 +80,6 @@ export const DIAGNOSTIC_CODES = {
     'Outline: its language isn’t the article’s, so names, quotations and some numbers in words can’t be compared',
   'layout-missed': 'A slide almost qualifies for a better layout. The message says what to change',
   'layout-not-suitable': 'The content doesn’t suit the layout that you requested, so another is used',
-  'legacy-format': 'A file has the format of an earlier release, so a newer feature doesn’t read it',
   'lesson-list': 'The `lessons` list of a course’s index.md is missing, ignored or invalid',
   'lesson-name': 'A lesson’s name is taken by another lesson, or by the site',
   'lesson-skipped': 'A file in a course’s folder isn’t published as a lesson',

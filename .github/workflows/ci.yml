@@ -24,9 +24,6 @@ jobs:
           - { name: Package tests, script: 'test:package' }
     steps:
       - uses: actions/checkout@v7
-        with:
-          # The tests of earlier releases read them from the history.
-          fetch-depth: 0
       - uses: actions/setup-node@v7
         with:
           node-version-file: .node-version

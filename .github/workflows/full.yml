@@ -24,7 +24,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with:
-          # The tests of earlier releases read them from the history.
+          # The package tests compare with the commit that set the version.
           fetch-depth: 0
       - uses: actions/setup-node@v7
         with:

@@ -158,7 +158,7 @@ describe('an article that can’t be compiled', () => {
     new Uint8Array(await readFile(resolveProjectPath('tests/fixtures/image-metadata/photo.png')))
 
   async function expectTextAndError(): Promise<void> {
-    await expect.poll(() => page.getByRole('alert').textContent()).toMatch(/\b11\b.*slide: hide start/)
+    await expect.poll(() => page.getByRole('alert').textContent()).toMatch(/\b11\b.+slide: hide start/)
     expect(await getTextbox().inputValue()).toBe(text)
     expect(await readTitles()).toEqual([])
   }

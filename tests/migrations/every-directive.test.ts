@@ -5,8 +5,8 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { compile } from '#compiler'
 import { compileArticle } from '../../packages/cli/src/deck/compile.ts'
-import { readDeck } from './read-deck.ts'
 import { FIXTURES, readText } from '../talk/create-clone.ts'
+import { readDeck } from './read-deck.ts'
 
 const RELEASE = join(FIXTURES, '79d6fb1c')
 const ARTICLE = join(RELEASE, 'lesson/directives.md')

@@ -76,7 +76,6 @@ describe('in an article', () => {
 
   const canary = credit('canary')
   const skip = '<!-- slide: skip -->'
-  const code = '```js\nrun()\n```'
 
   it.each([
     [credit('Ann %% canary %% {>> canary <<}'), A],

@@ -1,5 +1,4 @@
 import type { RootContent } from 'mdast'
-import type { ReplacedImage } from './migrations/list-replaced-images.ts'
 import type { ArticleMeta } from '../model/article-meta.ts'
 import type { Article } from '../model/article.ts'
 import type { CompileOptions, TextLookup } from '../model/compile-options.ts'
@@ -7,7 +6,7 @@ import type { CodeFile } from '../model/deck.ts'
 import type { Diagnostic } from '../model/diagnostics.ts'
 import type { PositionedDirective } from '../model/directive.ts'
 import type { FoundDrawing, FoundImage, ImageLookup, RemoteImage } from '../model/image-lookup.ts'
-import { listReplacedImages } from './migrations/list-replaced-images.ts'
+import type { ReplacedImage } from './migrations/list-replaced-images.ts'
 import { mapAnchorsToPassages } from '../layout/links/link-targets.ts'
 import { splitIntoSections } from '../layout/sections/build-structure.ts'
 import { skipBoilerplate } from '../layout/selection/skip-boilerplate.ts'
@@ -29,6 +28,7 @@ import { trackPhotos } from '../transform/images/track-photos.ts'
 import { normalizeArticle } from '../transform/normalize-article.ts'
 import { removeFigureNumbers } from '../transform/number-figures.ts'
 import { createPublicFilter, listAnswers, listPublicBlocks } from '../transform/public-content.ts'
+import { listReplacedImages } from './migrations/list-replaced-images.ts'
 
 /** A public block of the article. */
 export interface CitableBlock {

@@ -3,8 +3,8 @@ import type { PositionedDirective } from '../../model/directive.ts'
 import type { DirectiveScope } from './report-hiding-includes.ts'
 import type { SourceBlock } from './source-block.ts'
 import { withData } from '../../model/nodes.ts'
-import { removeBlockCredits, removePrivateCredits } from './private-credits.ts'
 import { flattenBlock } from './flatten-block.ts'
+import { removeBlockCredits, removePrivateCredits } from './private-credits.ts'
 import { flagPrivate, getHeadingDepth, isIncludedBy } from './source-block.ts'
 
 export function flagSkippedBlocks(blocks: SourceBlock[]): SourceBlock[] {

@@ -5,8 +5,8 @@ import { compileArticle } from '../../packages/cli/src/deck/compile.ts'
 import { findIncludedFile } from '../../packages/cli/src/deck/include-lookup.ts'
 import { saveDotfile } from '../../packages/cli/src/outline/outline-file.ts'
 import { createProject, readProject } from '../../packages/cli/test/run-podium.ts'
-import { readDeck } from './read-deck.ts'
 import { FIXTURES, readText } from '../talk/create-clone.ts'
+import { readDeck } from './read-deck.ts'
 
 /** By outline: each slide's URL and layout in 0.10.0, or in its own release if that is later. */
 const LAYOUTS = {

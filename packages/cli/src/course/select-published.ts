@@ -10,8 +10,8 @@ import { canBeLesson, createNotice, createWarning, listOriginals, listWithArticl
 import { findNameMatches } from './find-name-matches.ts'
 import { hasLessonName, hasSameName, isIndex, isWithdrawn, listCopiedNames } from './lesson-name.ts'
 import { hasDocumentExtension } from './list-documents.ts'
-import { toFileKey, traceIncludes } from './trace-includes.ts'
 import { readIncludes } from './read-includes.ts'
+import { toFileKey, traceIncludes } from './trace-includes.ts'
 
 export interface Selection {
   published: CourseFile[]

@@ -11,9 +11,9 @@ import { ArticleError } from '#compiler'
 import migrations from '#extension/migrations'
 import { hashHeading, hashSections } from '../deck/merge/hash-sections.ts'
 import { hashHiddenWords } from '../deck/merge/hidden-text.ts'
-import { isSplitParagraph } from './hide-split-slide.ts'
 import { listSections } from '../deck/merge/list-sections.ts'
 import { getSlideId } from '../deck/merge/merge-base.ts'
+import { isSplitParagraph } from './hide-split-slide.ts'
 
 interface Leak {
   line: number

@@ -2,9 +2,9 @@
 import type { Line } from '../deck/merge/list-sections.ts'
 import type { SlideVersions } from '../deck/merge/match-slides.ts'
 import migrations from '#extension/migrations'
-import { hashValue } from '../slidev/checksum-block.ts'
 import { hashHiddenWords } from '../deck/merge/hidden-text.ts'
 import { listSections } from '../deck/merge/list-sections.ts'
+import { hashValue } from '../slidev/checksum-block.ts'
 
 /** Whether a line is one of the paragraphs that its section took from the parent's. */
 export function isSplitParagraph({ words }: Line): boolean {

@@ -3,9 +3,9 @@ import migrations from '#extension/migrations'
 import { findComponentFile } from '../component-files.ts'
 import { readCaptionIds, readComponentTags } from '../slidev/read-component-tags.ts'
 
-const RE_CODE = /^(?<fence>`{3,}(?!`)|~{3,}(?!~))[\s\S]+?^\k<fence>|`[^`\n]+`/
-const RE_EMPTY_TAG = /<(?<name>[a-zA-Z][\w-]*)(?=[\s/>])(?:"[^"]*"|'[^']*'|[^"'<>])*?(?:\/>|>\s*<\/\k<name>>)/
-const RE_CODE_OR_TAG = new RegExp(`${RE_CODE.source}|${RE_EMPTY_TAG.source}`, 'gm')
+const RE_CODE = /^(?<fence>`{3,}(?!`)|~{3,}(?!~))[\s\S]+?^\k<fence>|`[^`\n]+`/m
+const RE_EMPTY_TAG = /<(?<name>[a-z][\w-]*)(?=[\s/>])(?:"[^"]*"|'[^']*'|[^"'<>])*?(?:\/>|>\s*<\/\k<name>>)/i
+const RE_CODE_OR_TAG = new RegExp(`${RE_CODE.source}|${RE_EMPTY_TAG.source}`, 'gim')
 const RE_VIEW = /\sview=(["']).*?\1/
 const RE_TAG_END = /\s*(?:\/>|>\s*<\/[\w-]+>)$/
 

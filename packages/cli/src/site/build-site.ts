@@ -5,12 +5,12 @@ import { UserError } from '#base/errors'
 import extension from '#extension'
 import { shareBrowser } from '../browser/shared-browser.ts'
 import { waitForAll } from '../export/wait-for-all.ts'
+import { listSiteFiles } from '../migrations/list-site-files.ts'
 import { assertCanWriteFolder, writeOutputFolder } from '../safe-write/folder.ts'
 import { readManifest } from '../safe-write/generated-files-manifest.ts'
 import { statEntry } from '../safe-write/real-path.ts'
 import { buildDecks } from './build-decks.ts'
 import { keepUsersNotFoundPage } from './keep-users-not-found-page.ts'
-import { listSiteFiles } from '../migrations/list-site-files.ts'
 import {
   HANDOUT_FILES,
   PLAYGROUND_FOLDER,

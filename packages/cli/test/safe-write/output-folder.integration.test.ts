@@ -6,9 +6,9 @@ import process from 'node:process'
 import { pathToFileURL } from 'node:url'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { resolveProjectPath } from '#base/paths'
+import { listSiteFiles } from '../../src/migrations/list-site-files.ts'
 import { writeOutputFolder } from '../../src/safe-write/folder.ts'
 import { formatManifest, MANIFEST_FILE } from '../../src/safe-write/generated-files-manifest.ts'
-import { listSiteFiles } from '../../src/migrations/list-site-files.ts'
 
 type Files = Record<string, string>
 

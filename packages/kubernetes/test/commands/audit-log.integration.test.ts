@@ -18,7 +18,7 @@ it('merges repeated options, folders, extra arguments and standard input', () =>
   mkdirSync(join(folder, 'export/stream'), { recursive: true })
   writeFileSync(join(folder, 'export/stream/000000.gz'), gzipSync(createLog(0)))
 
-  const args = 'story all.story --from-audit - --from-audit export --from-audit a.log b.log'.split(' ')
+  const args = 'recording all.story --from-audit - --from-audit export --from-audit a.log b.log'.split(' ')
   const { stdout, stderr, status } = spawnSync(process.execPath, [PODIUM_CLI, ...args], {
     cwd: folder,
     input: gzipSync(createLog(30)),

@@ -42,7 +42,7 @@ describe('an audit log', () => {
 })
 
 describe('a recording in an article', () => {
-  const mark = 'story rollout.story without EndpointSlice kube-system/\n9 Three pods run.\n10 One word: “1.26”.\n'
+  const mark = 'recording rollout.story without EndpointSlice kube-system/\n9 Three pods run.\n10 One word: “1.26”.\n'
 
   it('parses the file, the exclusions and one caption per line', () => {
     expect(parseDirective(mark)).toEqual({
@@ -64,8 +64,8 @@ describe('a recording in an article', () => {
     expect(parseDirective('recording').problems).toEqual([
       'recording needs a file after it, such as recording rollout.story',
     ])
-    expect(parseDirective('story a.story\nthen this').problems).toEqual([
-      'story needs a line number before "then this": podium recording a.story lists them',
+    expect(parseDirective('recording a.story\nthen this').problems).toEqual([
+      'recording needs a line number before "then this": podium recording a.story lists them',
     ])
   })
 

@@ -190,7 +190,7 @@ it.runIf(hasKubectl)(
 
     const run = (...args: string[]) =>
       promisify(execFile)(process.execPath, [PODIUM_CLI, ...args], { cwd: projectRoot, env })
-    const { stdout: list } = await run('story', recording)
+    const { stdout: list } = await run('recording', recording)
     expect(list).toContain('ReplicaSet')
     // The talk's site plays a recording too.
     if (!isFullRun) return

@@ -133,7 +133,7 @@ describe('an unknown directive', () => {
     directive => {
       expect(catchError(() => compileBody(`<!-- slide: ${directive} -->\n\nZQ`))).toMatchObject({
         line: 8,
-        message: expect.stringMatching(/^slide: unknown directive "(?:task|story)"\. /),
+        message: expect.stringMatching(/^slide: unknown directive "(?:task.*"exercise|story.*"recording)"\?$/),
       })
     },
   )
@@ -159,7 +159,7 @@ it('rejects each unknown ID in hide:, even if its URL redirects', () => {
     file: 'a.md',
     line: 4,
     code: 'unknown-section',
-    message: `hide: no section has the ID "old". Use the ID in the slide's URL`,
+    message: 'hide: no section has the ID "old". Did you mean "network"?',
     others: [{ line: 5, message: expect.stringContaining('Did you mean "storage"?') }],
   })
 })

@@ -11,6 +11,11 @@ export interface ParsedDirective {
 }
 
 const DIRECTIVE_NAMES = [...DIRECTIVES.keys()]
+/** Words that the config and a recording's file use for these directives. */
+const SYNONYMS = new Map([
+  ['story', 'recording'],
+  ['task', 'exercise'],
+])
 const RE_NAME = /^[\s,]*([a-z][\w-]*)[ \t]*[:=]?[ \t]*/i
 const RE_REST = /[^\s,][^\n,]*/
 const RE_RANGE_END = /^hide\s+end$/i
@@ -64,7 +69,8 @@ export function parseDirective(text: string): ParsedDirective {
 function describeUnknownDirective(name: string): string {
   if (/^(?:hide[_-]?)?(?:start|begin|stop|end)$/i.test(name))
     return `unknown directive "${name}". To hide a range, write exactly <!-- slide: hide start --> and <!-- slide: hide end -->`
-  const suggestion = closestMatch(name.toLowerCase(), DIRECTIVE_NAMES, { maxDistance: 2 })
+  const suggestion =
+    SYNONYMS.get(name.toLowerCase()) ?? closestMatch(name.toLowerCase(), DIRECTIVE_NAMES, { maxDistance: 2 })
   const hint = suggestion ? `Did you mean "${suggestion}"?` : `Valid directives: ${DIRECTIVE_NAMES.join(', ')}`
   return `unknown directive "${name}". ${hint}`
 }

@@ -144,6 +144,10 @@ function reportUnusedPlacements(parts: Pick<Part, 'directives'>[], { report }: A
   }
 }
 
+function getRedirects(deckConfig?: DeckEntry): Record<string, string> {
+  return (deckConfig?.headmatter?.moved ?? {}) as Record<string, string>
+}
+
 /** Joins a normalized article with its base article. Returns any other article unchanged. */
 export function adaptArticle(own: Article, language: string, { base, deckConfig }: AdaptOptions): AdaptedArticle {
   if (!base || !own.meta.extends) {
@@ -161,7 +165,7 @@ export function adaptArticle(own: Article, language: string, { base, deckConfig 
 
   const closing = parts.find(isClosing)
   const hasOwnClosing = sections.some(isClosing)
-  hideSections(parts, own)
+  hideSections(parts, own, getRedirects(deckConfig))
   if (closing && hasOwnClosing) closing.isHidden = true
   const taken = new Set(['cover', 'end', ...parts.flatMap(({ id, isHidden }) => (isHidden ? [] : id))])
   const renamed = renameDuplicates([...title, ...sections], taken)
@@ -187,7 +191,7 @@ export function adaptArticle(own: Article, language: string, { base, deckConfig 
     description: own.meta.description ?? inherited.meta.description,
     subtitle: own.meta.subtitle ?? inherited.meta.subtitle,
   }
-  const moved = (deckConfig?.headmatter?.moved ?? {}) as Record<string, string>
+  const moved = getRedirects(deckConfig)
   const filter = <T>(table: Record<string, T>, isKept: (key: string, value: T) => boolean) =>
     Object.fromEntries(Object.entries(table).filter(([key, value]) => isKept(key, value)))
   return {

@@ -8,7 +8,7 @@ import { listSubtree } from './split-into-parts.ts'
  * Applies `hide:` to the sections of a base article.
  * @throws {ArticleError} for an unknown ID, because the section that it means would be published
  */
-export function hideSections(parts: NamedPart[], { file, meta, report }: Article): void {
+export function hideSections(parts: NamedPart[], { file, meta, report }: Article, moved: Record<string, string>): void {
   const errors: ArticleError[] = []
 
   for (const { id, line } of meta.extends?.hide ?? []) {
@@ -18,8 +18,15 @@ export function hideSections(parts: NamedPart[], { file, meta, report }: Article
     }
 
     const section = findSection(id, parts)
-    if (section) for (const part of listSubtree(section, parts)) part.isHidden = true
-    else errors.push(new ArticleError(file, line, `hide: ${describeUnknownSection(id, parts)}`, 'unknown-section'))
+    if (section) {
+      for (const part of listSubtree(section, parts)) part.isHidden = true
+      continue
+    }
+
+    const redirected = Object.hasOwn(moved, id) ? moved[id]!.split('?')[0] : undefined
+    errors.push(
+      new ArticleError(file, line, `hide: ${describeUnknownSection(id, parts, redirected)}`, 'unknown-section'),
+    )
   }
 
   const [first, ...others] = errors

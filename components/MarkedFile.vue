@@ -32,7 +32,8 @@ const files = import.meta.glob<string>('../snippets/*.yaml', { query: '?raw', im
 const problem = describeSnippetProblem('MarkedFile', props, files)
 
 const localize = (words: Translations) => words[getDeckLanguage()] ?? words.en
-const drawnMarks = props.marks.map(mark => ({
+const marks = problem ? [] : props.marks
+const drawnMarks = marks.map(mark => ({
   line: mark.line,
   label: localize(mark.label) ?? '',
   isFallback: !(getDeckLanguage() in mark.label),
@@ -43,7 +44,7 @@ const isSinglePagePrint = useSinglePagePrint()
 const step = computed(() => (isSinglePagePrint.value ? count + 1 : clicks.value))
 
 const RE_INDENT = /^\s*(?:- )?/
-const findMark = (text: string) => props.marks.findIndex(({ line }) => text.replace(RE_INDENT, '').startsWith(line))
+const findMark = (text: string) => marks.findIndex(({ line }) => text.replace(RE_INDENT, '').startsWith(line))
 
 const file = files[`../snippets/${props.of}`] ?? ''
 const lines = computed(() =>

@@ -19,7 +19,7 @@ import { StreetPicture } from '../../talk/components/street/StreetPicture.ts'
  * The street where the talk's night story takes place, with eight windows, a clock and four machines: `<Street
  * view="answer" />`.
  */
-const props = defineProps<{ view: StreetView }>()
+const props = withDefaults(defineProps<{ view?: StreetView }>(), { view: 'question' })
 
 const words = getStreetLabels(getDeckLanguage())
 const captions = useCaptions(`Street/${props.view}`)

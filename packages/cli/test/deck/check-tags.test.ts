@@ -87,7 +87,6 @@ it.each([
   '<Transition><keep-alive><component is="p" /></keep-alive></Transition><template #a><slot /></template>',
   '<v-clicks depth="2"><Toc /><router-link to="1" /></v-clicks>',
   '<carbon-add /> <carbon:add /> <PhCube /> <mdi-account />',
-  '<CoverArt seed="1" /> <Landscape />',
   '<script setup lang="ts">\nimport MyChart from "x"\nimport * as Ui from "y"\n\nconst a = ref<Foo>()\n</script>\n\n<my-chart /><div><Ui.Box /></div>',
   '`<Foo>` \\<Foo> &lt;Foo>\n\n> ~~~\n> <Foo>\n> ~~~\n\n````md\n```\n<Foo>\n```\n````\n\n    <Foo>',
   'A <!-- <Foo> -->\n\n<!--\nNote\n\n<Foo>\n-->',
@@ -125,6 +124,7 @@ it.each([
   ['<MarkedFile of="web" drawn />', /^a\.slide\.md:1: <MarkedFile>: .* no file snippets\/web\. .* web\.yaml/],
   ['<marked-file of="mine.yaml" />', /no file snippets\/mine\.yaml/],
   ['<MarkedFile />', /no file is named/],
+  [`<MarkedFile of="web.yaml" :marks="[{ line: 'replicas', says: { en: 'How many' } }]" />`, /has no label/],
   ['<MarkedFile of="svc.yaml" drawn />', /snippets\/svc\.yaml isn't a Deployment/],
   ['<TerminalSession of="drain" />', /no file snippets\/drain\.console\. .* drain-node,/],
 ])('names the file that %s cannot show', async (tag, message) => {

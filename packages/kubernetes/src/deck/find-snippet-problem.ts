@@ -4,8 +4,17 @@ import { join } from 'node:path'
 import { resolveProjectPath } from '#base/paths'
 import { toPascalCase } from '#cli/evaluate'
 import { describeSnippetProblem, isSnippetTag } from '../slide/snippet-problem.ts'
+import { parseLiteral } from '../vite/parse-literal.ts'
 
 const RE_DRAWN = /^:?drawn(?:=["'](?:true)?["'])?$/
+const RE_BINDING = /^[^=]*=\s*.|.$/g
+
+/** Returns undefined unless the prop is an object or an array that is written out. */
+function readObjectProp(attributes: Tag['attributes'], name: string): object | undefined {
+  const source = attributes.find(attribute => attribute.name === name)?.source
+  const value = source && parseLiteral(source.replace(RE_BINDING, ''))
+  return typeof value === 'object' && value !== null ? value : undefined
+}
 
 /** Returns the error that a tag would show in place of the file that its `of` names. */
 export function findSnippetProblem({ name, attributes, source }: Tag): string | undefined {
@@ -20,5 +29,10 @@ export function findSnippetProblem({ name, attributes, source }: Tag): string | 
   const files = readdirSync(folder, { withFileTypes: true }).filter(entry => !entry.isDirectory())
   const snippets = Object.fromEntries(files.map(file => [file.name, readFileSync(join(folder, file.name), 'utf8')]))
   const isDrawn = attributes.some(attribute => RE_DRAWN.test(attribute.source))
-  return describeSnippetProblem(component, { of: of?.value, drawn: isDrawn }, snippets)
+  const [marks, answer] = ['marks', 'answer'].map(prop => readObjectProp(attributes, prop))
+  return describeSnippetProblem(
+    component,
+    { of: of?.value, drawn: isDrawn, marks: [marks ?? []].flat(), answer },
+    snippets,
+  )
 }

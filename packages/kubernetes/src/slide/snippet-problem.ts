@@ -6,6 +6,13 @@ const SNIPPET_TAGS = {
 
 type SnippetTag = keyof typeof SNIPPET_TAGS
 
+interface SnippetProps {
+  of?: string
+  drawn?: boolean
+  marks?: { label?: unknown }[]
+  answer?: { label?: unknown }
+}
+
 /** The lines that `<MarkedFile drawn>` enlarges. */
 const DRAWN_LINES = [/^kind:/m, /replicas:/, /image:/, /cpu:/]
 
@@ -17,11 +24,13 @@ export const isSnippetTag = (name: string): name is SnippetTag => Object.hasOwn(
  * @param props its props
  * @param props.of names the file
  * @param props.drawn whether the file is drawn as a Deployment
+ * @param props.marks the lines to annotate
+ * @param props.answer the last annotation
  * @param snippets the text of each file in snippets/, by its name or path
  */
 export function describeSnippetProblem(
   tag: SnippetTag,
-  { of, drawn }: { of?: string; drawn?: boolean },
+  { of, drawn, marks = [], answer }: SnippetProps,
   snippets: Record<string, string>,
 ): string | undefined {
   const { extension, omitted } = SNIPPET_TAGS[tag]
@@ -33,6 +42,9 @@ export function describeSnippetProblem(
 
   const text = texts.get(of)
   if (text === undefined) return `Podium has no file snippets/${of}${omitted}. ${choices}`
+
+  if ([...marks, answer].some(mark => mark && !mark.label))
+    return "a mark or the answer has no label. Write, for example, label: { en: 'How many' }"
 
   const canDraw = DRAWN_LINES.every(pattern => pattern.test(text))
   if (!drawn || canDraw) return undefined

@@ -207,16 +207,6 @@ describe('the addon with a deck’s own props', () => {
     await page.close()
   })
 
-  it('shows a slider that is positioned for Podium’s layouts', async () => {
-    const page = await openSlide(talk.url, '8', 'light')
-    const scene = (await page.locator('.slidev-page-8 .podium-scene').boundingBox())!
-    const slider = (await page.getByRole('slider', { name: 'Request' }).boundingBox())!
-
-    expect(slider.y).toBeGreaterThan(0)
-    expect(slider.y + slider.height).toBeLessThan(scene.y)
-    await page.close()
-  })
-
   it('exports exactly the steps that each input has', async () => {
     const pages = await exportWithClicks(entry)
     const expected = [

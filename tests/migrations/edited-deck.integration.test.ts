@@ -142,7 +142,7 @@ it('exports a deck of 0.10.0 with an edited Mermaid block', { timeout: 600_000 }
     ).join(' ')
   expect.soft(getText('two-doors')).toContain('Shoppers')
   expect.soft(getText('which-node')).toContain('node-2')
-  expect.soft(getText('market')).toContain('Rancher')
+  expect.soft(getText('market')).toContain(findTalkCaptions('BareMetal', {}, 'en')!.at(-1))
   expect.soft(getText('mine')).toContain(findTalkCaptions('FourWords', {}, 'en')!.at(-1))
 
   // A block that is left to Slidev has no steps.

@@ -1,5 +1,7 @@
 /** In an adapted talk, an ID in `hide` hides today's chapter, or is an error. */
+import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
+import { resolveProjectPath } from '#base/paths'
 import { buildReadingView } from '#compiler'
 import { loadBaseArticle } from '../../packages/cli/src/deck/base-article.ts'
 import { movedSlides } from '../../talk/article/moved-slides.ts'
@@ -20,6 +22,12 @@ async function listSections(frontmatter: string, body = ''): Promise<string[]> {
 
 it('hides a chapter with its subsections', async () => {
   expect(await listSections('hide: [then-and-now]')).not.toContain('ovh-and-french-market')
+})
+
+it('ends at the closing slide with the list in the guide', async () => {
+  const guide = readFileSync(resolveProjectPath('docs/guide/kubernetes-talk.md'), 'utf8')
+  const [, list] = /To end at the closing slide, write `(.+?)`/.exec(guide)!
+  expect((await listSections(list!)).at(-1)).toBe('end')
 })
 
 it('rejects the ID of a slide that is now only a redirect', async () => {

@@ -50,6 +50,7 @@ const matchNewPicture = (id: string) => expect.stringMatching(`^slides\\.md:\\d+
 describe.each([
   ['the-service', released, '<ServiceAddress />'],
   ['worker-node', released, '<PodStartup />'],
+  ['then-and-now', released, '<BareMetal />'],
   ['map-etcd', released, '<EtcdKeys view="members" />'],
   ['exams', released, '<ExamPaths view="roles" />'],
   ['exams', lastReleased, '<ExamPaths view="roles" />'],
@@ -79,14 +80,6 @@ it.each(['control-plane', 'two-doors'])('keeps an edited caption under the new d
 
   expect(warnings).toEqual([matchNewPicture(id)])
   expect(readSlide(text, id)).toEqual({ ...readSlide(current, id), captions: readSlide(edited, id).captions })
-})
-
-it('keeps the market’s picture and captions under an edited title', async () => {
-  const edited = editTitle(released, 'then-and-now')
-  const { content, captions } = readSlide(await restoreDeck(merge(edited), 'slides.md'), 'then-and-now')
-
-  expect(content).toContain('<MarketCases />')
-  expect(captions).toEqual(readSlide(edited, 'then-and-now').captions)
 })
 
 it.each([

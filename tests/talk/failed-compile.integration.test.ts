@@ -38,7 +38,13 @@ it('leaves slides.md as it is, whatever the compilation fails on', { timeout: 60
     expect(readText(clone, 'slides.md')).toBe(deck)
   }
 
-  write('talk/locales/en.yaml', 'scenes: { etcd-watch: { captions: { bound: "{pdo}" } } }')
+  write(
+    'talk/locales/en.yaml',
+    readText(clone, 'talk/locales/en.yaml').replace(
+      'scheduler binds {pod} to {node}. That',
+      'scheduler binds {pdo}. That',
+    ),
+  )
   expectFailure(['deck'], 'scenes.etcd-watch.captions.bound is not a valid ICU message')
 
   write('slides.md', readText(clone, 'slides.md').replace('# Watch', '# Mine'))

@@ -77,7 +77,10 @@ it('keeps the kind, stack and cause of an error from the compiler thread', async
 })
 
 it('exits with code 1, and accepts --debug before or after the command', () => {
-  expect(runPodium(['recording'])).toEqual({ status: 1, lines: [expect.stringMatching(/^error: missing argument <file>/)] })
+  expect(runPodium(['recording'])).toEqual({
+    status: 1,
+    lines: [expect.stringMatching(/^error: missing argument <file>/)],
+  })
   for (const args of [
     ['--debug', 'recording', 'missing.story'],
     ['recording', 'missing.story', '--debug'],

@@ -8,6 +8,6 @@ export const REDRAWN_PICTURES: ReadonlyMap<string, string> = new Map([
   ['Landscape', 'LandscapeLayers'],
   ['SameDoor', 'ServiceAddress'],
   ['ThenAndNow', 'BareMetal'],
-  ['ThenAndNow/market', 'MarketCases'],
+  ['ThenAndNow/market', 'BareMetal'],
   ['WorkerNode', 'PodStartup'],
 ])

@@ -41,10 +41,11 @@ async function mountLastStep(tag: Component, props: object, captions: string[]) 
 }
 
 it.each(TAGS)('<%s> shows today’s picture with too few or too many captions', async (_, tag, props, label, count) => {
-  const few = await mountLastStep(tag, props, [])
+  const few = await mountLastStep(tag, props, ['My only caption'])
   const many = await mountLastStep(tag, props, ['Caption 1', 'Caption 2', 'Caption 3', 'Caption 4'])
 
   expect([...few.warnings, ...many.warnings]).toEqual([])
   expect(few.text).toContain(label)
+  expect(few.text).toContain('My only caption')
   expect(many.text).toContain(`Caption ${count}`)
 })

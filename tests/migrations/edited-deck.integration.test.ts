@@ -13,7 +13,6 @@ import { isEditedDeck, removeChecksums } from '../../packages/cli/src/deck/deck-
 import { findChecksumDamage } from '../../packages/cli/src/deck/merge/find-damage.ts'
 import { addPartChecksums, mergeDecks } from '../../packages/cli/src/deck/merge/merge-decks.ts'
 import { normalizePdfText } from '../../packages/cli/src/export/pdf/read-pdf.ts'
-import { findTalkCaptions } from '../../packages/cli/src/slidev/borrow-captions.ts'
 import { restoreDeck } from '../../packages/cli/src/slidev/restore-deck.ts'
 import { readPdf } from '../../packages/cli/test/read-pdf.ts'
 import { isFullRun } from '../../packages/compiler/test/sweep.ts'
@@ -37,10 +36,8 @@ const editedFence = releasedWithFences.replace(
 const releasedWithParts = readText(FIXTURES, '0.11.0/slides.md')
 const editedParts = releasedWithParts.replace('# Four words you’ll need', '# Vocabulary')
 
-const WRAPPER = '<template><FourWords /></template>'
+const WRAPPER = '<template><PowerCut /></template>'
 const WRAPPER_SLIDE = '\n---\nlayout: picture\nrouteAlias: mine\n---\n\n# Mine\n\n::picture::\n\n<Mine />\n'
-const MARKET_SLIDE =
-  '\n---\nlayout: picture\nrouteAlias: market\n---\n\n# Market\n\n::picture::\n\n<ThenAndNow view="market" />\n'
 
 /** A slide's pages have labels such as `25` or `25.1`. */
 function getSlidePages({ pages, labels }: PdfContent, slideIndex: number): string[] {
@@ -134,16 +131,18 @@ it('exports a deck of 0.10.0 with an edited Mermaid block', { timeout: 600_000 }
   removeScenes(clone)
   writeFileSync(join(clone, 'components/Mine.vue'), WRAPPER)
 
-  const { pdf, slides } = await exportEditedDeck(clone, editedFence + WRAPPER_SLIDE + MARKET_SLIDE)
+  const { pdf, slides } = await exportEditedDeck(clone, editedFence + WRAPPER_SLIDE)
   const getText = (id: string) =>
     getSlidePages(
       pdf,
       slides.findIndex(({ frontmatter }) => frontmatter.routeAlias === id),
     ).join(' ')
+  const getCaptions = (id: string): string[] =>
+    slides.find(({ frontmatter }) => frontmatter.routeAlias === id)!.frontmatter.captions
   expect.soft(getText('two-doors')).toContain('Shoppers')
   expect.soft(getText('which-node')).toContain('node-2')
-  expect.soft(getText('market')).toContain(findTalkCaptions('BareMetal', {}, 'en')!.at(-1))
-  expect.soft(getText('mine')).toContain(findTalkCaptions('FourWords', {}, 'en')!.at(-1))
+  expect.soft(getText('then-and-now')).toContain('On bare metal')
+  expect.soft(getText('mine')).toContain(getCaptions('when-something-breaks').at(-1))
 
   // A block that is left to Slidev has no steps.
   const restored = await restoreDeck(editedFence, join(clone, 'slides.md'))

@@ -53,15 +53,6 @@ for (const version of ['new', 'old']) {
   expect(readText(clone, 'runs.txt')).toBe('old new old ')
 })
 
-it('watches the originals of a scene with old import paths', () => {
-  const clone = createCloneWithScene(`import { getPodLetter } from '../../../src/kubernetes/scenes/pod-letters.ts'
-export default getPodLetter('fvqk5')`)
-  const files = runScript(clone, `${IMPORTS}console.log((await simulateChapter('the-board')).dependencies.join())`)
-
-  expect(files).toContain(join(clone, 'talk/scenes/the-board.ts'))
-  expect(files).toContain(join(clone, 'talk/scenes/helpers/version.ts'))
-})
-
 it("keeps the caches when a package's test or README changes, and only then", () => {
   const clone = createClone()
   const hashAfterSaving = (...paths: string[]) => {

@@ -66,8 +66,9 @@ export const createPart = (
   more: Partial<IllustrationPart> = {},
 ): IllustrationPart => ({ id, shapes, ...more })
 
+/** The last caption stays for any further steps, so that a PDF with only the last step still has it. */
 export function addCaptions(frames: readonly IllustrationFrame[], captions?: readonly string[]): IllustrationFrame[] {
-  return frames.map((frame, step) => ({ ...frame, caption: captions?.[step] ?? frame.caption }))
+  return frames.map((frame, step) => ({ ...frame, caption: captions?.[step] ?? frame.caption ?? captions?.at(-1) }))
 }
 
 export function needsSecondLine(caption = ''): boolean {

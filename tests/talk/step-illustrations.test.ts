@@ -280,7 +280,7 @@ it.each([
 })
 
 it.each([
-  [['One'], ['One', undefined, undefined]],
+  [['One'], ['One', 'One', 'One']],
   [
     ['One', 'Two', 'Three', 'Four'],
     ['One', 'Two', 'Three'],

@@ -1,3 +1,4 @@
+export { isLeak, isWrongResult } from './src/model/blocking-codes.ts'
 export { decodeUrl } from './src/model/decode-url.ts'
 export { ArticleError, formatDiagnostic } from './src/model/diagnostics.ts'
 export { isLocalPath } from './src/model/local-path.ts'

@@ -114,6 +114,7 @@ export const DIAGNOSTIC_CODES = {
   'unknown-tag': 'A tag in a custom slide is neither an element nor a component',
   'unmatched-config': 'An entry of deck.config.ts matches no slide',
   'unsupported-markup': 'Markup of another format isn’t converted',
+  'unverified': 'Outline: a slide has a fact that a model wrote and that failed the check',
   'unused-option':
     'An option of a code block, a mark in code, or an attribute of an image, a video or audio has no effect',
 } as const

@@ -1,0 +1,26 @@
+/** The warnings that stop every output. As a notice, the same code stops nothing. */
+import type { DiagnosticCode } from './diagnostic-codes.ts'
+
+/** Private content may become public. `slide: public` and `--allow-leaks` accept a false alarm. */
+const LEAK_CODES: ReadonlySet<string> = new Set<DiagnosticCode>([
+  'ambiguous-hide',
+  'ambiguous-note',
+  'draft-included',
+  'draft-marker',
+  'hidden-range',
+  'not-hidden',
+  'possible-secret',
+  'private-text',
+  'unclosed-comment',
+])
+
+/** A slide shows something that Podium knows to be wrong. It can be presented, but not published. */
+const WRONG_RESULT_CODES: ReadonlySet<string> = new Set<DiagnosticCode>(['scene-not-modelled', 'unverified'])
+
+export function isLeak({ code = '' }: { code?: string }): boolean {
+  return LEAK_CODES.has(code)
+}
+
+export function isWrongResult({ code = '' }: { code?: string }): boolean {
+  return WRONG_RESULT_CODES.has(code)
+}

@@ -15,6 +15,8 @@ export interface CompileOptions {
   short?: boolean
   /** Target duration. Slides that don't fit are moved to the speaker notes. */
   minutes?: number
+  /** Returns content that may be private as a warning, instead of throwing. */
+  allowLeaks?: boolean
 }
 
 export interface Diagnostic {
@@ -44,6 +46,6 @@ export declare class ArticleError extends Error {
 /**
  * Compiles a Markdown article to a Slidev deck. It reads no files and starts no browser, so local images become their
  * alt text and Mermaid diagrams become code. Use `podium deck` to get those.
- * @throws {ArticleError} if the article can't be compiled
+ * @throws {ArticleError} if the article can't be compiled, or may publish private content
  */
 export declare function compile(source: string, options: CompileOptions): Deck

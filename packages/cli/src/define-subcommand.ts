@@ -208,6 +208,7 @@ export const deckArgs = {
   },
   'download-images': { type: 'boolean', description: 'Save remote images in downloaded-images/ next to the article' },
   'strict': { type: 'boolean', description: 'Treat warnings as errors' },
+  'allow-leaks': { type: 'boolean', description: 'Treat content that may be private as a warning, not an error' },
 } as const satisfies ArgsDef
 
 /** Options that select a real cluster and its namespaces. */

@@ -46,7 +46,7 @@ export default defineSubcommand({
     playground: { type: 'boolean', description: 'Include the simulated cluster even if no slide uses it' },
   },
   async run({ _: paths, output: out = getDefaultSitePath(paths), base, notes, playground, ...args }) {
-    const source = { ...args, downloadImages: args['download-images'] }
+    const source = { ...args, downloadImages: args['download-images'], allowLeaks: args['allow-leaks'] }
     const build = (decks: (CompiledDeck & SiteDeck)[], course?: CourseIndex[]) =>
       withOutputWarnings(source.strict, async onWarning => {
         await withPhase('Building the site', () =>

@@ -9,6 +9,7 @@ import { UserError } from '#base/errors'
 import { resolveProjectPath } from '#base/paths'
 import { parseYamlMapping } from '#base/yaml'
 import { reviewLines } from '#compiler/outline'
+import { isLeak } from '#compiler/utils'
 import extension from '#extension'
 import content from '#extension/content'
 import { findCommittedDeck } from '../deck/committed-deck.ts'
@@ -23,11 +24,13 @@ import { deckArgs, defineSubcommand } from '../define-subcommand.ts'
 import { formatError, toProblems } from '../log/format-error.ts'
 import { compareLocations, formatProblem } from '../log/format-problems.ts'
 import { formatCount, logSummary } from '../log/log.ts'
+import { escalateProblems, FALSE_ALARM_HINT } from '../log/publication-gate.ts'
 import { isFolder } from '../safe-write/real-path.ts'
 
 interface CheckOptions {
   lang?: string
   minutes?: string
+  allowLeaks?: boolean
 }
 
 const RE_QUOTED_LABEL = /"[^"]*"|`[^`]*`/g
@@ -58,7 +61,7 @@ function findPageDataErrors(): unknown[] {
 }
 
 /** Compiles in memory. An invalid article doesn't stop the others. */
-async function compileAll(paths: string[], { lang: language, minutes }: CheckOptions) {
+async function compileAll(paths: string[], { lang: language, minutes, allowLeaks }: CheckOptions) {
   const decks: CompiledDeck[] = []
   const errors: unknown[] = []
   const courseProblems: Problem[] = []
@@ -74,6 +77,7 @@ async function compileAll(paths: string[], { lang: language, minutes }: CheckOpt
       language,
       minutes: parseMinutes(minutes),
       check: true,
+      allowLeaks,
       isCommitted,
       warnIfNoLanguage: true,
     }
@@ -158,7 +162,7 @@ function describeMatches(notices: Problem[]): string {
 export default defineSubcommand({
   name: 'check',
   notes: [
-    'Exits with code 1 if there is an error or, with `--strict`, a warning. Notices never fail.',
+    'Exits with code 1 if there is an error or, with `--strict`, a warning. A possible leak is an error. Notices never fail.',
     "For an outline, it compares numbers, names, quotations and code with the article. It doesn't check meaning: " +
       'read the output of `--review` for that.',
     '`--omitted` lists the public text and code that is on no slide, or for an outline, that no slide cites. It never ' +
@@ -179,26 +183,30 @@ export default defineSubcommand({
   ],
   maxPositionals: Infinity,
   args: {
-    article: {
+    'article': {
       ...deckArgs.article,
       description:
         'Paths of articles, or the folder of a course (default: the decks of your deck.config.ts, or the Kubernetes talk)',
     },
-    lang: deckArgs.lang,
-    minutes: deckArgs.minutes,
-    strict: deckArgs.strict,
-    json: { type: 'boolean', description: 'Print the result as JSON' },
-    omitted: { type: 'boolean', description: 'List the passages that are on no slide, with their first words' },
-    review: { type: 'boolean', description: 'Print each line of an outline above the closest sentence that it cites' },
+    'lang': deckArgs.lang,
+    'minutes': deckArgs.minutes,
+    'strict': deckArgs.strict,
+    'allow-leaks': deckArgs['allow-leaks'],
+    'json': { type: 'boolean', description: 'Print the result as JSON' },
+    'omitted': { type: 'boolean', description: 'List the passages that are on no slide, with their first words' },
+    'review': {
+      type: 'boolean',
+      description: 'Print each line of an outline above the closest sentence that it cites',
+    },
   },
-  async run({ _: paths, lang, minutes, strict, json, omitted, review }) {
-    const { decks, errors, courseProblems, summary } = await compileAll(paths, { lang, minutes })
+  async run({ '_': paths, lang, minutes, strict, json, omitted, review, 'allow-leaks': allowLeaks }) {
+    const { decks, errors, courseProblems, summary } = await compileAll(paths, { lang, minutes, allowLeaks })
     const outlines = decks.filter(({ citedArticle }) => citedArticle)
     if (review && outlines.length === 0 && errors.length === 0)
       errors.push(new UserError('--review needs an outline. Start one with "podium outline"'))
     const found = removeDuplicates([
       ...errors.flatMap(toProblems),
-      ...courseProblems,
+      ...escalateProblems(courseProblems, { allowLeaks }),
       ...decks.flatMap(deck => deck.problems),
     ]).sort(compareLocations)
     const problems = found.filter(({ severity }) => severity !== 'notice')
@@ -220,6 +228,7 @@ export default defineSubcommand({
     if (review) outlines.forEach(deck => console.log(formatReview(deck)))
     reportNotices([{ notices: listMessages(courseProblems, 'notice') }, ...decks])
     problems.forEach(problem => console.error(formatProblem(problem)))
+    if (problems.some(problem => problem.severity === 'error' && isLeak(problem))) console.error(FALSE_ALARM_HINT)
     summary.forEach(logSummary)
     mergeCodeSummaries(decks).forEach(logSummary)
     if (decks.length === 1) decks[0]!.textSummary.forEach(logSummary)

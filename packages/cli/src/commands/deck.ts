@@ -1,4 +1,5 @@
 import type { ArticleOptions, CompiledDeck } from '../deck/types.ts'
+import type { Problem } from '../log/format-problems.ts'
 import { existsSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { basename, dirname, extname, join, relative, resolve, sep } from 'node:path'
@@ -13,6 +14,7 @@ import { reportWarnings } from '../deck/with-decks.ts'
 import { deckArgs, defineSubcommand } from '../define-subcommand.ts'
 import { formatError } from '../log/format-error.ts'
 import { formatCount, logSummary } from '../log/log.ts'
+import { assertPublishable, BlockedError } from '../log/publication-gate.ts'
 
 /** The article's path relative to its deck's folder. It distinguishes the decks of articles with the same name. */
 function getArticleOrigin(article: string, folder: string): string {
@@ -66,19 +68,29 @@ async function chooseOutputFolder(article: string, all: string[], out: string | 
   return folder
 }
 
-type SharedOptions = Pick<ArticleOptions, 'language' | 'minutes' | 'short' | 'strict' | 'check' | 'downloadImages'>
+type SharedOptions = Pick<
+  ArticleOptions,
+  'language' | 'minutes' | 'short' | 'strict' | 'allowLeaks' | 'check' | 'downloadImages'
+>
 
 /** Compiles in sequence. An invalid article is reported, and the others are still written. */
 async function compileAll<T>(inputs: T[], compile: (input: T) => Promise<CompiledDeck>): Promise<CompiledDeck[]> {
   const decks: CompiledDeck[] = []
+  const blocked: Problem[] = []
   for (const input of inputs) {
     try {
-      decks.push(await compile(input))
+      const deck = await compile(input)
+      // --check returns its errors, and has already applied --allow-leaks.
+      assertPublishable(deck.problems, { allowLeaks: true })
+      decks.push(deck)
     } catch (error) {
-      console.error(formatError(error))
+      if (error instanceof BlockedError) blocked.push(...error.problems)
+      else console.error(formatError(error))
       process.exitCode = 1
     }
   }
+
+  if (blocked.length > 0) console.error(formatError(new BlockedError(blocked)))
   return decks
 }
 
@@ -132,7 +144,8 @@ export default defineSubcommand({
       description: 'Write nothing. Fail on any warning, or if a compiled deck of the Kubernetes talk is out of date',
     },
   },
-  async run({ '_': articles, 'output': out, lang, minutes, short, strict, check, 'download-images': downloadImages }) {
+  async run({ _: articles, output: out, lang, minutes, short, strict, check, ...args }) {
+    const { 'download-images': downloadImages, 'allow-leaks': allowLeaks } = args
     if (check && downloadImages)
       throw new UserError("--check writes nothing, so it can't download images. Remove --check or --download-images")
 
@@ -141,6 +154,7 @@ export default defineSubcommand({
       minutes: parseMinutes(minutes),
       short,
       strict,
+      allowLeaks,
       check,
       downloadImages,
     })

@@ -9,6 +9,7 @@ import process from 'node:process'
 import { ArticleError } from '#compiler'
 import { listSlides } from '#compiler/outline'
 import extension from '#extension'
+import { assertPublishable, escalateProblems, listErrors } from '../log/publication-gate.ts'
 import { compileWithDownloads } from '../remote-images/compile-with-downloads.ts'
 import { assertCanOverwrite } from '../safe-write/overwrite.ts'
 import { resolveRealPath } from '../safe-write/real-path.ts'
@@ -33,6 +34,7 @@ import { DECK_FORMAT } from './write-decks.ts'
  * Compiles an article or an outline to NAME.md in a folder, with its images in images/. Applies its entry in the project's
  * deck.config.ts, if there is one.
  * @throws {ArticleError} if the article is invalid
+ * @throws BlockedError for a possible leak or a wrong result, before anything is written
  * @throws UserError if the language code is invalid
  */
 export async function compileArticle(input: string | ArticleSource, options: ArticleOptions): Promise<CompiledDeck> {
@@ -54,9 +56,10 @@ export async function compileArticle(input: string | ArticleSource, options: Art
   const draft = await compileSources(loaded, output, { ...options, language })
   const recompile = async () =>
     compileSources(await loadDeckSources(requested, language), output, { ...options, language })
-  const compiled = options.downloadImages
-    ? await compileWithDownloads(loaded.cited?.path ?? path, draft, recompile)
-    : draft
+  // A request would reveal the URL of an image that may be private.
+  const canDownload =
+    options.downloadImages && listErrors(collectProblems(loaded, draft.deck, [], options), options).length === 0
+  const compiled = canDownload ? await compileWithDownloads(loaded.cited?.path ?? path, draft, recompile) : draft
   const { sources, lookups, deck, drawn, resolved, downloads } = compiled
 
   const dependencies = [...lookups.listDependencies(), ...downloads.dependencies]
@@ -88,12 +91,15 @@ export async function compileArticle(input: string | ArticleSource, options: Art
     ...parseProblems('warning', 'custom-slide', stubWarnings),
   ]
   const sourceProblems = collectProblems(sources, deck, assetWarnings, options)
+  if (!check) assertPublishable([...sourceProblems, ...deckDraft.problems], options)
 
   // The warnings of a merge don't count, because only saving it resolves them.
   const isRejected =
     options.strict && isCommittedOutput && sourceProblems.some(({ severity }) => severity === 'warning')
   const { editedText, fallback, problems: editProblems } = check || isRejected ? deckDraft : await deckDraft.save()
-  const problems = isRejected ? sourceProblems : [...sourceProblems, ...editProblems]
+  const problems = escalateProblems(isRejected ? sourceProblems : [...sourceProblems, ...editProblems], options)
+  // The deck may have been edited since the draft.
+  if (!check) assertPublishable(problems, options)
 
   return {
     article,

@@ -2,6 +2,7 @@ import type { CompileOptions, Deck, DownloadLink, OutlinePassage } from '#compil
 import type { Json } from '#compiler/config'
 import type { SlideSummary } from '#compiler/outline'
 import type { Problem } from '../log/format-problems.ts'
+import type { GateOptions } from '../log/publication-gate.ts'
 import type { OmittedEntry } from './list-omitted.ts'
 import type { ArticleSource } from './project-config.ts'
 import type { ArticleDiagrams } from './render-diagrams.ts'
@@ -37,7 +38,7 @@ export interface CompiledDeck extends ArticleSource, Pick<Deck, 'links' | 'linkT
   warnings: string[]
   /** `file:line: note: message`. Unlike warnings, they never fail `--strict`. */
   notices: string[]
-  /** The warnings and notices, with their codes. */
+  /** The warnings and notices, with their codes. With `check` or `isPresenting`, the errors too. */
   problems: Problem[]
   /** With `check`. */
   slideList?: SlideSummary[]
@@ -60,7 +61,7 @@ export interface CompiledDeck extends ArticleSource, Pick<Deck, 'links' | 'linkT
   slidevRoots: string[]
 }
 
-export interface ArticleOptions extends Pick<CompileOptions, 'defaults' | 'findLink'> {
+export interface ArticleOptions extends GateOptions, Pick<CompileOptions, 'defaults' | 'findLink'> {
   /** Folder for the deck and its images. */
   outDir: string
   /** File name of the deck. Defaults to the article's, without the characters that Slidev can't load. */

@@ -15,6 +15,7 @@ export interface DeckSourceOptions {
   lang?: string
   short?: boolean
   strict?: boolean
+  allowLeaks?: boolean
   minutes?: string
   downloadImages?: boolean
   /** Overrides the `colorSchema` of an article. */
@@ -76,12 +77,13 @@ export async function listArticles({ article, lang }: DeckSourceOptions): Promis
 async function compileDecks(source: DeckSourceOptions, outDir: string): Promise<CompiledDeck[]> {
   // Imported lazily because `present` compiles in a worker and doesn't need it here.
   const { compileArticle, compileProjectDeck } = await import('./compile.ts')
-  const { article, lang: language, short, strict, dark, downloadImages } = source
+  const { article, lang: language, short, strict, allowLeaks, dark, downloadImages } = source
   const minutes = parseMinutes(source.minutes)
   const options = {
     language,
     short,
     strict,
+    allowLeaks,
     minutes,
     downloadImages,
     warnIfNoLanguage: true,

@@ -5,6 +5,7 @@ import { getErrorCode, isExpectedSystemError, UserError } from '#base/errors'
 import { ArticleError, formatDiagnostic } from '#compiler/utils'
 import { describeFileError } from './describe-file-error.ts'
 import { formatProblem, parseProblem } from './format-problems.ts'
+import { BlockedError } from './publication-gate.ts'
 
 /** An error as plain data. Structured cloning would drop its class and its `code`. */
 export interface SerializedError {
@@ -73,6 +74,7 @@ function toProblem(error: unknown): Problem {
 }
 
 export function toProblems(error: unknown): Problem[] {
+  if (error instanceof BlockedError) return error.problems
   if (!(error instanceof ArticleError)) return [toProblem(error)]
   const others = error.others.map(({ line, message, code }) => new ArticleError(error.file, line, message, code))
   return [error, ...others].map(toProblem)
@@ -80,6 +82,8 @@ export function toProblems(error: unknown): Problem[] {
 
 /** Formats an error as `[file:line: ]error: message`. In debug mode, its stack and its `cause` chain follow. */
 export function formatError(error: unknown, isDebug = process.env.PODIUM_DEBUG === '1'): string {
+  if (error instanceof BlockedError) return error.message
+
   const serialized = serializeError(error)
   const summary = formatProblem(describeError(serialized, isDebug))
   return isDebug ? `${summary}\n${formatStack(serialized)}` : summary

@@ -31,7 +31,6 @@ jobs:
         run: |
           sudo apt-get update
           sudo apt-get install --yes --no-install-recommends fonts-noto-core fonts-noto-cjk fonts-noto-color-emoji
-      # --strict stops the deployment at any warning, because a mistyped hide marker would publish what it should hide.
       - name: Build the course in lessons/, or else talk.md
         run: |
           if [ -d lessons ]; then source=lessons; else source=talk.md; fi

@@ -4,11 +4,12 @@ import { Buffer } from 'node:buffer'
 import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { unzipSync, zipSync } from 'fflate'
+import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 import { imageSize } from 'image-size'
 import { afterAll, afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { resolveProjectPath } from '#base/paths'
 import { copyEditor } from '../../packages/cli/src/site/copy-editor.ts'
+import { createWordLesson } from '../../packages/formats/test/converters/word-document.ts'
 import { expectPondSlides, POND_ARTICLE } from '../../packages/formats/test/pptx/pond-article.ts'
 import { readParagraphs, readPptx, readPptxText } from '../../packages/formats/test/pptx/read-pptx.ts'
 import { test } from './fixtures.ts'
@@ -83,6 +84,13 @@ async function append(text: string): Promise<void> {
 async function download(button: RegExp): Promise<Buffer> {
   const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: button }).click()])
   return readFile(await file.path())
+}
+
+async function listOutputs(): Promise<string[]> {
+  await getButton('Hand out').click()
+  const names = await page.locator('.menu-list b').allTextContents()
+  await getButton('Hand out').click()
+  return names
 }
 
 async function exportSingleFile(): Promise<{ html: string; images: Buffer[] }> {
@@ -199,6 +207,110 @@ describe('an article that can’t be compiled', () => {
     await expectTextAndError()
     expect(unzipSync(await download(/^Save$/))).toEqual({ 'a.md': bytes, 'a-1.png': photo })
   })
+})
+
+describe('a possible leak', () => {
+  const text = `${LESSON}\n## Exam\n\n<!-- slide: hdie -->\n\nZQ is the answer.\n\n## Toads\n\nToads walk.\n`
+  const readAlert = () => page.getByRole('alert').textContent()
+
+  beforeEach(async () => {
+    await dropFile('a.md', text)
+    await expect.poll(readAlert).toContain('Line 9: ')
+  })
+
+  it('stops every output, but not saving', async () => {
+    const downloads: string[] = []
+    page.on('download', file => downloads.push(file.suggestedFilename()))
+    await page.evaluate(() => void (window.print = () => (document.body.dataset.printed = 'yes')))
+
+    for (const item of await listOutputs()) {
+      await append('More.')
+      await expect.poll(readAlert).not.toContain('Nothing was exported')
+      await getButton('Hand out').click()
+      await page.locator('.menu-list button', { hasText: item }).click()
+      await expect.poll(readAlert).toMatch(/Nothing was exported.*Line 9: /s)
+    }
+
+    expect((await download(/^Save$/)).toString()).toContain(text)
+    expect(downloads).toEqual(['a.md'])
+    expect(await page.locator('body').getAttribute('data-printed')).toBeNull()
+  })
+
+  it('is all that the browser prints', async () => {
+    await page.emulateMedia({ media: 'print' })
+    expect(await page.locator('body').innerText()).toMatch(/^Nothing was exported.*\s+Line 9: .*$/)
+  })
+
+  it('is skipped in the presentation', async () => {
+    await page.getByRole('button', { name: /^Slide 2:/ }).click()
+    await getButton('Present').click()
+    await expect.poll(() => page.locator('.stage h1').textContent()).toBe('Frogs')
+    await page.keyboard.press('ArrowRight')
+    await expect.poll(() => page.locator('.stage h1').textContent()).toBe('Toads')
+
+    await page.keyboard.press('Escape')
+    await expect.poll(readTitles).toContain('Exam')
+  })
+})
+
+it('exports a Word document after its false alarm is marked as public', async () => {
+  const token = `ghp_${'a1B2c3D4e5F6'.repeat(3)}`
+  await dropFile('keys.docx', createWordLesson(['Keys', 'A token'], `It looks like ${token}.`))
+  await getButton('Mark as public').click()
+  await expect.poll(() => page.getByRole('alert').count()).toBe(0)
+
+  expect((await exportSingleFile()).html).toContain(token)
+  expect(strFromU8(unzipSync(await download(/^Save$/))['keys.md']!)).toContain('<!-- slide: public -->\n\nIt looks')
+})
+
+it('exports nothing from the last slides that compiled', async () => {
+  await dropFile('a.md', LESSON)
+  await expect.poll(readTitles).toContain('Frogs')
+  await append('\n<!-- slide: this, hide -->\n')
+  await getButton('Hand out').click()
+  await page.getByRole('button', { name: /^Slides in one file/ }).click()
+  await expect.poll(() => page.getByRole('alert').textContent()).toContain('Nothing was exported')
+})
+
+describe('a title that is typed without Enter', () => {
+  const getTitleField = () => page.getByRole('textbox', { name: 'Title' })
+
+  beforeEach(async () => {
+    await dropFile('a.md', `${LESSON}\n## Toads\n\nToads walk.\n`)
+    await page.getByRole('button', { name: /^Slide 2:/ }).click()
+    await getTitleField().fill('Spawn')
+  })
+
+  it('is applied together with Hide, which dims the text', async () => {
+    await getButton('Hide').click()
+    await expect.poll(readTitles).toEqual(['Ponds', 'Toads', 'Questions?'])
+
+    expect(await page.locator('.sheet .is-hidden').allInnerTexts()).toEqual(['Frogs', 'Frogs lay eggs.'])
+    expect((await download(/^Save$/)).toString()).toMatch(/hide start.*title Spawn.*hide end/s)
+  })
+
+  it('is saved with Ctrl+S', async () => {
+    const [file] = await Promise.all([page.waitForEvent('download'), getTitleField().press('Control+s')])
+    expect(await readFile(await file.path(), 'utf8')).toContain('title Spawn')
+  })
+
+  it('is saved with the button', async () => {
+    expect((await download(/^Save$/)).toString()).toContain('title Spawn')
+  })
+})
+
+it('saves the other files of a ZIP, also after a reload, and puts them in no output', async () => {
+  const others = { 'data/grades.csv': strToU8('ZQ,12'), 'notes/a.md': strToU8('ZQ'), '.env': strToU8('ZQ=1') }
+  await dropFile('a.zip', zipSync({ 'a.md': strToU8(LESSON), ...others }))
+  await append('More.')
+  page.on('dialog', dialog => dialog.accept())
+  await page.reload()
+  await expect.poll(readTitles).toContain('Frogs')
+
+  expect((await exportSingleFile()).html.replaceAll(/base64,[\w+/=]+/g, '')).not.toMatch(/ZQ|grades/)
+  await getButton('Hand out').click()
+  expect(readPptxText(await download(/^PowerPoint with speaker notes/))).not.toMatch(/ZQ|grades/)
+  expect(unzipSync(await download(/^Save$/))).toEqual({ 'a.md': strToU8(`${LESSON}More.`), ...others })
 })
 
 it('exports a Word document without hidden text, cropped-away pixels or metadata', async () => {

@@ -104,7 +104,7 @@ watch(
         <PassageText
           v-if="passage"
           :passage
-          :class="{ here: isOnOpenSlide(passage.first, passage.last) }"
+          :class="{ 'here': isOnOpenSlide(passage.first, passage.last), 'is-hidden': passage.isHidden }"
           @click="openSlideAt(passage.first)"
         />
         <p v-else-if="mark" class="chip">

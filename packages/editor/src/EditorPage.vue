@@ -1,11 +1,27 @@
 <script setup lang="ts">
+import type { EditorDiagnostic } from './worker/types.ts'
 import { useEventListener, useResizeObserver } from '@vueuse/core'
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue'
 import { getLatinKey } from '#client/keys'
-import { article, canUndo, isChanged, isOpen, saveTarget, sourceArchive, undo } from './article-state.ts'
+import { isLeak } from '#compiler/utils'
+import {
+  article,
+  canUndo,
+  getCurrentDeck,
+  isChanged,
+  isDeckForAudience,
+  isOpen,
+  recompile,
+  saveTarget,
+  sourceArchive,
+} from './article-state.ts'
 import ArticlePane from './ArticlePane.vue'
+import { markAsPublic } from './edits/actions.ts'
+import { applyEdit, finishEdits, undoLastEdit } from './edits/edit-queue.ts'
+import { findSameError } from './edits/find-target.ts'
+import ErrorList from './ErrorList.vue'
 import { pickFiles, readDroppedFiles } from './file-input.ts'
-import { translate } from './i18n.ts'
+import { formatProblem, translate } from './i18n.ts'
 import LessonPages from './LessonPages.vue'
 import { openFiles } from './open-files.ts'
 import { openPastedText } from './paste.ts'
@@ -60,16 +76,58 @@ async function handleDrop({ dataTransfer }: DragEvent) {
   await openFiles(files, target)
 }
 
-function present() {
-  position.value = { no: (opened.value ?? 0) + 1, click: 0 }
+function acceptLeak(clickedError: EditorDiagnostic): Promise<void> {
+  const clicked = deck.value!
+  return applyEdit(current => {
+    const line = findSameError(clicked, clickedError, current)?.line
+    return line === undefined ? undefined : markAsPublic(current, line)
+  })
+}
+
+/** Starts at the open slide, or at the next one if an error removes it. */
+async function present() {
+  await finishEdits()
+  const current = await getCurrentDeck()
+  // The last slides that compiled may show what the user has just tried to hide.
+  if (!current) return
+
+  let index = Math.min(opened.value ?? 0, current.slides.length - 1)
+  isDeckForAudience.value = true
+  if (current.errors.length > 0) {
+    const [line] = current.slides[index]!.lines
+    opened.value = undefined
+    await recompile()
+    if (article.problem) return endPresentation()
+    index = slides.value.findIndex(({ lines }) => lines[0] >= line)
+  }
+
+  position.value = { no: Math.max(index, 0) + 1, click: 0 }
   isPresenting.value = true
   // If full screen is refused, the presentation fills the window instead.
   void document.documentElement.requestFullscreen?.().catch(() => {})
 }
 
+function endPresentation() {
+  isPresenting.value = false
+  isDeckForAudience.value = false
+  void recompile()
+}
+
+const isOutputRefused = ref(false)
+watch(deck, () => (isOutputRefused.value = false), { flush: 'sync' })
+
+/** Waits for edits and diagrams. Returns false if an error stops the output. */
+async function prepareOutput(): Promise<boolean> {
+  isSharing.value = false
+  await finishEdits()
+  await recompile()
+  isOutputRefused.value = article.problem !== undefined || deck.value!.errors.length > 0
+  return !isOutputRefused.value
+}
+
 /** Prints one slide per page, or the lesson text with small slides. */
 async function printDeck(isLesson: boolean) {
-  isSharing.value = false
+  if (!(await prepareOutput())) return
   isLessonPrinted.value = isLesson
   isPrinting.value = true
   await nextTick()
@@ -81,8 +139,7 @@ async function printDeck(isLesson: boolean) {
 }
 
 async function downloadSlides() {
-  isSharing.value = false
-  await saveSlides()
+  if (await prepareOutput()) await saveSlides()
 }
 
 const isExportingPptx = ref(false)
@@ -90,11 +147,11 @@ const pptxWarning = ref<string>()
 watch(deck, () => (pptxWarning.value = undefined))
 
 async function downloadPptx(withNotes: boolean) {
-  isSharing.value = false
   isExportingPptx.value = true
   pptxWarning.value = undefined
   try {
     const { savePptx } = await import('./save-pptx.ts')
+    if (!(await prepareOutput())) return
     const { incomplete, withImages, withLongLinks } = await savePptx({ withNotes })
     const describe = (key: string, slides: number[]) =>
       slides.length > 0 ? [translate(key, { count: slides.length, slides: slides.join(', ') })] : []
@@ -122,8 +179,9 @@ useEventListener('beforeunload', event => isChanged.value && event.preventDefaul
 
 useEventListener('keydown', (event: KeyboardEvent) => {
   const { key } = event
-  if (isInField(event) || isPresenting.value) return
-  const command = event.ctrlKey || event.metaKey ? { z: undo, s: saveArticle }[getLatinKey(event)] : undefined
+  const command = event.ctrlKey || event.metaKey ? { z: undoLastEdit, s: saveArticle }[getLatinKey(event)] : undefined
+  // A field has its own use for every key but Ctrl+S.
+  if (isPresenting.value || (isInField(event) && command !== saveArticle)) return
   if (command) {
     event.preventDefault()
     void command()
@@ -159,7 +217,7 @@ useEventListener('keydown', (event: KeyboardEvent) => {
           <i />{{ translate('review-count', { count: slideWarnings.size }) }}
         </button>
         <span class="gap" />
-        <button type="button" :disabled="!canUndo" title="Ctrl Z" @click="undo">
+        <button type="button" :disabled="!canUndo" title="Ctrl Z" @click="undoLastEdit">
           {{ translate('undo') }}
         </button>
         <button type="button" :disabled="!isChanged" :title="saveHint" @click="saveArticle">
@@ -192,6 +250,21 @@ useEventListener('keydown', (event: KeyboardEvent) => {
         </button>
       </header>
       <div class="messages">
+        <ErrorList v-slot="{ error }" :heading="translate(isOutputRefused ? 'output-refused' : 'errors-heading')">
+          <button
+            v-if="error.line && isLeak(error)"
+            type="button"
+            class="link"
+            :title="translate('mark-public-hint')"
+            @click="acceptLeak(error)"
+          >
+            {{ translate('mark-public') }}
+          </button>
+        </ErrorList>
+        <!-- An open slide of an article shows it beside its text. -->
+        <p v-if="article.refusal && (opened === undefined || deck?.citedPassages)" class="failure" role="alert">
+          {{ article.refusal }}
+        </p>
         <p v-if="isExportingPptx" class="file-status" role="status">
           {{ translate('pptx-progress') }}
         </p>
@@ -205,11 +278,8 @@ useEventListener('keydown', (event: KeyboardEvent) => {
           </button>
         </p>
         <p v-if="article.problem" class="failure" role="alert">
-          {{
-            article.problem.line
-              ? translate('line-message', { ...article.problem, line: article.problem.line })
-              : article.problem.message
-          }}
+          <b v-if="isOutputRefused">{{ translate('output-refused') }}</b>
+          {{ formatProblem(article.problem) }}
         </p>
         <p v-else-if="article.download" class="file-status" role="status">
           {{ translate('downloaded', { name: article.download }) }}
@@ -246,9 +316,13 @@ useEventListener('keydown', (event: KeyboardEvent) => {
         />
       </main>
     </template>
-    <PresentationView v-if="isPresenting" @end="isPresenting = false" />
+    <PresentationView v-if="isPresenting" @end="endPresentation" />
     <Teleport to="body">
-      <div v-if="isPrinting" class="print">
+      <!-- The browser's own Print command prints this too. -->
+      <div v-if="deck?.errors.length" class="print">
+        <ErrorList :heading="translate('output-refused')" />
+      </div>
+      <div v-else-if="isPrinting" class="print">
         <LessonPages v-if="isLessonPrinted" />
         <template v-else>
           <SlideCanvas v-for="(slide, i) of slides" :key="i" :slide :no="i + 1" as="print" />

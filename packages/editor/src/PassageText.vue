@@ -2,7 +2,6 @@
 import type { SourceRange } from '#compiler/source'
 import type { EditorPassage } from './worker/types.ts'
 import { computed } from 'vue'
-import { article } from './article-state.ts'
 import { resolveAssetUrl } from './asset-store.ts'
 import { translate } from './i18n.ts'
 import { deck } from './slidev-client.ts'
@@ -12,7 +11,7 @@ import { isSentenceVisible, isTextVisible } from './visible-text.ts'
 const { passage, canChoose = false } = defineProps<{ passage: EditorPassage; canChoose?: boolean }>()
 const emit = defineEmits<{ choose: [sentence: SourceRange]; add: [sentence: SourceRange] }>()
 
-const raw = computed(() => article.text.slice(passage.start, passage.end))
+const raw = computed(() => deck.value!.source.slice(passage.start, passage.end))
 const level = computed(() => /^#{1,6}(?=\s)/.exec(raw.value)?.[0].length ?? 1)
 
 const image = computed(() => {
@@ -34,10 +33,11 @@ const choose = (sentence: SourceRange) => canChoose && emit('choose', sentence)
     {{ passage.words[0] }}
   </component>
   <p v-else-if="passage.kind === 'paragraph'" class="passage">
-    <template v-for="(sentence, i) of passage.sentences" :key="sentence.start">
+    <!-- Keyed by index: an edit moves the offsets, and a replaced element would lose the click in progress. -->
+    <template v-for="(sentence, i) of passage.sentences" :key="i">
       <span
         class="sentence"
-        :class="{ seen: isVisible[i] }"
+        :class="{ 'seen': isVisible[i], 'is-hidden': passage.hiddenParts?.[i] }"
         :role="canChoose ? 'button' : undefined"
         :tabindex="canChoose ? 0 : undefined"
         @click="choose(sentence)"
@@ -70,7 +70,7 @@ const choose = (sentence: SourceRange) => canChoose && emit('choose', sentence)
     </tr>
   </table>
   <ul v-else-if="passage.items" class="passage">
-    <li v-for="(item, i) of passage.items" :key="i">
+    <li v-for="(item, i) of passage.items" :key="i" :class="{ 'is-hidden': passage.hiddenParts?.[i] }">
       <span :class="{ seen: isTextVisible(passage, item) }">{{ item }}</span>
     </li>
   </ul>

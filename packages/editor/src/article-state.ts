@@ -1,6 +1,5 @@
-import type { ArticleEdit } from './edits/actions.ts'
 import type { EditorDeck, EditorDiagnostic, EditorSlide, InputFile } from './worker/types.ts'
-import { computed, reactive, shallowRef } from 'vue'
+import { computed, reactive, ref, shallowRef } from 'vue'
 import { resolveAssetUrl } from './asset-store.ts'
 import { renderDiagramInFrame } from './diagram-renderer.ts'
 import { translate } from './i18n.ts'
@@ -32,9 +31,16 @@ export const saveTarget = shallowRef<SaveTarget>()
 /**
  * The other files of the archive that the article came from, and the article's `path` in it. They are saved together.
  */
-export const sourceArchive = shallowRef<{ path: string; files: InputFile[] }>()
+export const sourceArchive = shallowRef<{ path: string; files: InputFile[]; unreadFiles: InputFile[] }>()
 export const isOpen = computed(() => article.name !== '')
-export const isChanged = computed(() => article.text !== article.saved)
+/** Set while a field has text that isn't in the article yet. Calling it queues that edit. */
+export const submitDraft = shallowRef<() => unknown>()
+export const queuedEditCount = ref(0)
+export const isChanged = computed(
+  () => article.text !== article.saved || submitDraft.value !== undefined || queuedEditCount.value > 0,
+)
+/** While it is set, the deck lacks the slides that may leak private content. */
+export const isDeckForAudience = ref(false)
 
 /** Stores whole texts, because removing a directive doesn't always restore the previous text. */
 const undoStack = reactive<string[]>([])
@@ -70,12 +76,13 @@ function reuseUnchangedSlides(compiledDeck: EditorDeck): EditorDeck {
   return { ...compiledDeck, slides }
 }
 
-function compileInWorker(source: string): Promise<EditorDeck> {
+export function compileInWorker(source: string): Promise<EditorDeck> {
   return callWorker('deck', {
     source,
     file: article.name,
     missing: translate('file-missing'),
     notHere: translate('custom-slide-unavailable'),
+    isForAudience: isDeckForAudience.value,
   })
 }
 
@@ -122,6 +129,13 @@ export function recompile(): Promise<void> {
   })())
 }
 
+/** Returns the deck of the current text, or undefined if that can't be compiled. */
+export async function getCurrentDeck(): Promise<EditorDeck | undefined> {
+  const isCurrent = () => deck.value?.source === article.text
+  if (!isCurrent()) await recompile()
+  return isCurrent() ? deck.value : undefined
+}
+
 /** Replaces the article's text, as one undo step. */
 export function setArticleText(text: string): void {
   if (text === article.text) return
@@ -131,23 +145,6 @@ export function setArticleText(text: string): void {
   article.download = undefined
   article.notices = []
   void recompile()
-}
-
-/** Applies an edit if it has the intended effect on the deck. Otherwise reports that and changes nothing. */
-export async function applyEdit(edit: ArticleEdit): Promise<void> {
-  const before = article.text
-  const isValid = await canApplyEdit(edit)
-  // The user may have typed during the check.
-  if (article.text !== before) return
-  article.refusal = isValid ? undefined : translate(edit.refusal ?? 'edit-rejected')
-  if (isValid) setArticleText(edit.text)
-}
-
-/** Compiles the edited text and checks that the edit has its intended effect. */
-export async function canApplyEdit({ text, verify }: ArticleEdit): Promise<boolean> {
-  const before = deck.value!
-  const compiledDeck = await compileInWorker(text).catch(() => undefined)
-  return compiledDeck !== undefined && verify(before, compiledDeck)
 }
 
 export function undo(): void {

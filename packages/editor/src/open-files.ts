@@ -11,12 +11,19 @@ import { translate } from './i18n.ts'
 import { deck } from './slidev-client.ts'
 import { callWorker } from './worker/client.ts'
 
+interface UnpackedFiles {
+  files: InputFile[]
+  unreadFiles: InputFile[]
+  notices: string[]
+}
+
 const getFileName = ({ path }: InputFile) => path.slice(path.lastIndexOf('/') + 1)
 const getDepth = ({ path }: InputFile) => path.split('/').length
 
 /** @throws {Error} with a message for the user */
-async function unpackAll(archives: InputFile[]): Promise<{ files: InputFile[]; notices: string[] }> {
+async function unpackAll(archives: InputFile[]): Promise<UnpackedFiles> {
   const files: InputFile[] = []
+  const unreadFiles: InputFile[] = []
   const notices = new Set<string>()
   for (const file of archives) {
     const name = getFileName(file)
@@ -25,9 +32,10 @@ async function unpackAll(archives: InputFile[]): Promise<{ files: InputFile[]; n
     })
     if ('exceededLimit' in result) throw new Error(translate('too-large', { name, limit: result.exceededLimit / 1e6 }))
     files.push(...result.files)
+    unreadFiles.push(...(result.unreadFiles ?? []))
     result.warnings.forEach(warning => notices.add(formatImportWarning(warning, name, translate)))
   }
-  return { files, notices: [...notices] }
+  return { files, unreadFiles, notices: [...notices] }
 }
 
 /** Prefers the file that can be written back, then an outline, then the least nested, then the longest. */
@@ -75,7 +83,7 @@ async function compileOpenedArticle(): Promise<void> {
 
 async function loadFiles(input: InputFile[], target: SaveTarget | undefined): Promise<boolean> {
   const plain = input.filter(({ path }) => !isArchive(path))
-  const { files: unpacked, notices } = await unpackAll(input.filter(({ path }) => isArchive(path)))
+  const { files: unpacked, unreadFiles, notices } = await unpackAll(input.filter(({ path }) => isArchive(path)))
   const files = [...unpacked, ...plain]
   const found = findArticle(plain, target) ?? findArticle(unpacked, undefined)
   // An open outline that lacks its article takes the next one as its source.
@@ -90,8 +98,9 @@ async function loadFiles(input: InputFile[], target: SaveTarget | undefined): Pr
     if (encoding === 'windows-1252') notices.push(translate('windows-1252', { name }))
     setArticle({ name, text })
     saveTarget.value = source.path === target?.name ? target : undefined
-    const others = unpacked.filter(file => file !== source)
-    sourceArchive.value = unpacked.includes(source) && others.length ? { path: source.path, files: others } : undefined
+    const others = files.filter(file => file !== source)
+    const needsArchive = unpacked.includes(source) && others.length + unreadFiles.length > 0
+    sourceArchive.value = needsArchive ? { path: source.path, files: others, unreadFiles } : undefined
   } else {
     addToArchive(files)
   }

@@ -11,7 +11,7 @@ import {
   readTheme,
   SLIDE_BOX,
 } from '#formats/read-slides'
-import { article, recompile } from './article-state.ts'
+import { article } from './article-state.ts'
 import { translate } from './i18n.ts'
 import { cropSlide, drawSlide } from './rasterize.ts'
 import { download, withPrintedSlides } from './save.ts'
@@ -100,8 +100,6 @@ export async function savePptx({
 }: {
   withNotes: boolean
 }): Promise<Record<'incomplete' | 'withImages' | 'withLongLinks', number[]>> {
-  // Waits for diagrams that are still being drawn.
-  await recompile()
   const { title, language, slides: sources } = deck.value!
   // Its own name keeps the private file apart from the one to hand out.
   const name = article.name.replace(/\.\w+$/, '') + (withNotes ? '-notes' : '')

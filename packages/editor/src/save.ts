@@ -1,6 +1,7 @@
 import { createApp, h, nextTick } from 'vue'
 import { collectStyles, createStandaloneHtml, inlineMedia } from '#client/standalone'
 import { article, isChanged, saveTarget, sourceArchive } from './article-state.ts'
+import { finishEdits } from './edits/edit-queue.ts'
 import SlideCanvas from './SlideCanvas.vue'
 import { deck, isPrinting } from './slidev-client.ts'
 
@@ -11,9 +12,9 @@ export function download(name: string, blob: Blob): void {
 }
 
 /** Zips the article with the files it came with, so that the editor can open it again. */
-async function createArchive({ path, files }: NonNullable<typeof sourceArchive.value>): Promise<Blob> {
+async function createArchive({ path, files, unreadFiles }: NonNullable<typeof sourceArchive.value>): Promise<Blob> {
   const { zipSync } = await import('fflate')
-  const all = [{ path, bytes: new TextEncoder().encode(article.text) }, ...files]
+  const all = [...unreadFiles, ...files, { path, bytes: new TextEncoder().encode(article.text) }]
   const zip = zipSync(Object.fromEntries(all.map(({ path, bytes }) => [path, bytes])))
   return new Blob([zip as BlobPart], { type: 'application/zip' })
 }
@@ -46,7 +47,7 @@ let lastSave = Promise.resolve()
 
 /** Writes the article to its file, or downloads it. Saves are queued, so one isn't mistaken for an outside change. */
 export function saveArticle(): Promise<void> {
-  return (lastSave = lastSave.then(writeArticle))
+  return (lastSave = lastSave.then(finishEdits).then(writeArticle))
 }
 
 /** Selectors of the editor's own UI, which slides don't need. */

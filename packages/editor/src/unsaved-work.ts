@@ -11,21 +11,31 @@ import { callWorker } from './worker/client.ts'
 
 const KEY = 'podium:unsaved'
 
+/** One character per byte. */
+type StoredFile = [path: string, bytes: string]
+
 interface UnsavedWork {
   name: string
   text: string
   saved: string
   /** The article's path in its archive, if it came from one. */
   packedAs?: string
-  /** The other files, one character per byte. */
-  files: [path: string, bytes: string][]
+  files: StoredFile[]
+  unreadFiles?: StoredFile[]
 }
 
-/** The storage quota is a few megabytes. If the files don't fit, stores only the text. */
+const encodeFile = ({ path, bytes }: InputFile): StoredFile => [path, strFromU8(bytes, true)]
+const decodeFile = ([path, bytes]: StoredFile): InputFile => ({ path, bytes: strToU8(bytes, true) })
+
+/**
+ * The storage quota is a few megabytes. If the files don't fit, stores only the text, which is then saved as Markdown:
+ * a ZIP without its files could replace the complete one.
+ */
 function storeWork(work: UnsavedWork): void {
-  for (const files of [work.files, []]) {
+  const { name, text, saved } = work
+  for (const candidate of [work, { name, text, saved, files: [] }]) {
     try {
-      return sessionStorage.setItem(KEY, JSON.stringify({ ...work, files }))
+      return sessionStorage.setItem(KEY, JSON.stringify(candidate))
     } catch (error) {
       // A full or disabled storage throws a DOMException.
       if (!(error instanceof DOMException)) throw error
@@ -36,10 +46,10 @@ function storeWork(work: UnsavedWork): void {
 function syncStorage(): void {
   if (!isChanged.value) return sessionStorage.removeItem(KEY)
   const { name, text, saved } = article
-  const files = storeFiles([])
-    .filter(({ path }) => path.split('/').at(-1) !== name)
-    .map(({ path, bytes }): [string, string] => [path, strFromU8(bytes, true)])
-  storeWork({ name, text, saved, packedAs: sourceArchive.value?.path, files })
+  const archive = sourceArchive.value
+  const files = archive?.files ?? storeFiles([]).filter(({ path }) => path.split('/').at(-1) !== name)
+  const unreadFiles = archive?.unreadFiles.map(encodeFile)
+  storeWork({ name, text, saved, packedAs: archive?.path, files: files.map(encodeFile), unreadFiles })
 }
 
 function isStorageBlocked(): boolean {
@@ -57,11 +67,11 @@ export function restoreAndTrackUnsavedWork(): void {
 
   const stored = sessionStorage.getItem(KEY)
   if (stored) {
-    const { name, text, saved, packedAs, files } = JSON.parse(stored) as UnsavedWork
-    const others = files.map(([path, bytes]): InputFile => ({ path, bytes: strToU8(bytes, true) }))
+    const { name, text, saved, packedAs, files, unreadFiles = [] } = JSON.parse(stored) as UnsavedWork
+    const others = files.map(decodeFile)
     void callWorker('files', { files: storeFiles([{ path: packedAs ?? name, bytes: strToU8(text) }, ...others]) })
     setArticle({ name, text, saved })
-    sourceArchive.value = packedAs === undefined ? undefined : { path: packedAs, files: others }
+    if (packedAs) sourceArchive.value = { path: packedAs, files: others, unreadFiles: unreadFiles.map(decodeFile) }
     void recompile()
   }
   watchDebounced([() => article.text, isChanged], syncStorage, { debounce: 500, maxWait: 2000 })

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { buildWordPattern, contextDependentOpenings } from '#compiler/utils'
 import { parseSizeError } from '#unfold'
 import { missingFontName } from './apply-branding.ts'
-import { article, invalidDiagrams } from './article-state.ts'
+import { invalidDiagrams } from './article-state.ts'
 import { translate } from './i18n.ts'
 import { toAlphanumeric, toSearchFragments } from './normalize-text.ts'
 import { deck } from './slidev-client.ts'
@@ -39,17 +39,17 @@ export function isTextVisible({ first, last }: Pick<SourcePassage, 'first' | 'la
 
 /** Whether a sentence of a passage appears on a slide. */
 export function isSentenceVisible(passage: SourcePassage, { start, end }: SourceRange): boolean {
-  return isTextVisible(passage, article.text.slice(start, end))
+  return isTextVisible(passage, deck.value!.source.slice(start, end))
 }
 
 const RE_BACK_REFERENCE = new RegExp(`^(${buildWordPattern(contextDependentOpenings)})(?!\\p{L})`, 'iu')
 
 /** Visible sentences that refer back to one that isn't shown. Detecting them needs both the article and the slides. */
 const danglingSentences = computed(() => {
-  const { passages = [] } = deck.value ?? {}
+  const { passages = [], source = '' } = deck.value ?? {}
   return passages.flatMap((passage, i) =>
     passage.sentences.flatMap((sentence, at) => {
-      const text = article.text.slice(sentence.start, sentence.end).replaceAll(RE_COMMENT, '')
+      const text = source.slice(sentence.start, sentence.end).replaceAll(RE_COMMENT, '')
       const word = RE_BACK_REFERENCE.exec(text.replace(/^[\s*_]+/, ''))?.[1]
       const from = at > 0 ? passage : passages[i - 1]
       const before = at > 0 ? passage.sentences[at - 1] : from?.sentences.at(-1)

@@ -12,6 +12,7 @@ import {
   findSourcePassages,
   listPublicLines,
 } from '#compiler/source'
+import { isLeak } from '#compiler/utils'
 import { getSlideActions, hideSlide, showSentences } from '../src/edits/actions.ts'
 import { buildLesson } from '../src/worker/lesson.ts'
 import { toEditorPassages } from '../src/worker/passage-text.ts'
@@ -24,6 +25,8 @@ export function compileEditorDeck(source: string): EditorDeck & Pick<Deck, 'noti
   const ranges = findSlideRanges(source, passages, deck)
   return {
     ...deck,
+    source,
+    errors: deck.warnings.filter(isLeak),
     slides: parseSync(deck.text, 'slides.md').slides.map(({ frontmatter, content, note = '' }, i) => {
       const { first, last } = deck.slides[i]!.source
       return {

@@ -48,7 +48,11 @@ function expectAllFiles({ article, sourceArchive }: Editor, zip: InputFile): voi
 
   expect(Object.keys(stored)).toEqual([ARTICLE, IMAGE])
   expect(article.text).toBe(strFromU8(stored[ARTICLE]!))
-  expect(sourceArchive.value).toEqual({ path: ARTICLE, files: [{ path: IMAGE, bytes: stored[IMAGE] }] })
+  expect(sourceArchive.value).toEqual({
+    path: ARTICLE,
+    files: [{ path: IMAGE, bytes: stored[IMAGE] }],
+    unreadFiles: [],
+  })
 }
 
 function expectPublicSlides({ article, deck }: Editor): void {

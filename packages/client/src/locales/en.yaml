@@ -1258,6 +1258,11 @@ editor:
   too-large: '{name} unpacks to more than {limit} MB. Split it, or drop its text and images separately.'
   deck-length: '{slides} slides · {minutes} minutes'
   line-message: 'Line {line}: {message}'
+  errors-heading: Fix these errors before you hand out the slides. Until then, Present skips slides that may show private content.
+  output-refused: Nothing was exported or printed. Fix the errors first.
+  mark-public: Mark as public
+  mark-public-hint: For a false alarm. Accepts this block as it is, and unhides nothing
+  public-rejected: This error can’t be marked as public here. Edit the text instead.
   review-count: '{count} to review'
   dangling-reference: “{word} …” refers to a sentence that isn’t on the slide.
   large-diagram: This diagram is over the limit of {limit} {unit}, so it is shown as code. Split it.
@@ -1328,7 +1333,7 @@ editor:
   pptx-failed: 'The PowerPoint export failed: {reason}'
   present: Present
   legend-highlight: Yellow
-  legend-text: text is on the slides. The rest is article text, which is public too.
+  legend-text: text is on the slides. Dimmed text is private. The rest is public too.
   edit: Edit the text
   done: Done
   article: The article
@@ -1349,6 +1354,7 @@ editor:
   merge-hint: Combines the two slides if they fit
   merge-too-large: The two slides don’t fit on one
   text-too-long: That doesn’t fit on this slide. Shorten it, or start a new slide.
+  edit-outdated: This change wasn’t applied, because your previous one changed or removed its slide.
   edit-rejected: This change can’t be applied to this slide alone. Edit its text instead.
   ask-audience: Ask the audience…
   ask-audience-hint: Not on the slide, but public, like the article’s text
@@ -1381,6 +1387,7 @@ editor:
   directive-hide: Hidden
   directive-hide-start: Hidden from here
   directive-hide-end: Hidden up to here
+  directive-public: Marked as public
   directive-together: Merged with next
   directive-break: New slide
   directive-minutes: Minutes

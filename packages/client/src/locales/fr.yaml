@@ -1245,6 +1245,11 @@ editor:
   too-large: '{name} dépasse {limit} Mo une fois décompressé. Scindez-le, ou déposez son texte et ses images séparément.'
   deck-length: '{slides} diapos · {minutes} minutes'
   line-message: 'Ligne {line} : {message}'
+  errors-heading: Corrigez ces erreurs avant de distribuer les diapos. D’ici là, la présentation saute celles qui risquent de montrer du contenu privé.
+  output-refused: Rien n’a été exporté ni imprimé. Corrigez d’abord les erreurs.
+  mark-public: Marquer comme public
+  mark-public-hint: Pour une fausse alerte. Accepte ce bloc tel quel, sans rien démasquer
+  public-rejected: Cette erreur ne peut pas être levée ici. Modifiez plutôt le texte.
   review-count: '{count} à vérifier'
   dangling-reference: « {word} … » renvoie à une phrase absente de la diapo.
   large-diagram: Ce diagramme dépasse la limite de {limit} {unit} et s’affiche comme du code. Divisez-le.
@@ -1315,7 +1320,7 @@ editor:
   pptx-failed: 'L’export PowerPoint a échoué : {reason}'
   present: Présenter
   legend-highlight: Le jaune
-  legend-text: est sur les diapos. Le reste est le texte de l’article, public lui aussi.
+  legend-text: est sur les diapos. Le texte estompé est privé. Le reste est public lui aussi.
   edit: Modifier le texte
   done: Terminé
   article: L’article
@@ -1336,6 +1341,7 @@ editor:
   merge-hint: Réunit les deux diapos s’il y a la place
   merge-too-large: Les deux diapos ne tiennent pas sur une seule
   text-too-long: Ce texte ne tient pas sur la diapo. Raccourcissez-le, ou commencez une nouvelle diapo.
+  edit-outdated: Ce changement n’a pas été appliqué, car le précédent a modifié ou retiré sa diapo.
   edit-rejected: Ce changement ne peut pas s’appliquer à cette seule diapo. Modifiez plutôt son texte.
   ask-audience: Question au public…
   ask-audience-hint: Absente de la diapo, mais publique, comme le texte de l’article
@@ -1368,6 +1374,7 @@ editor:
   directive-hide: Caché
   directive-hide-start: Caché à partir d’ici
   directive-hide-end: Caché jusqu’ici
+  directive-public: Marqué comme public
   directive-together: Fusionnée avec la suivante
   directive-break: Nouvelle diapo
   directive-minutes: Minutes

@@ -1,7 +1,14 @@
 import type { DirectivePosition, SourcePassage, SourceRange } from '#compiler/source'
 import type { EditorDeck } from '../worker/types.ts'
 import type { EditCheck } from './verify-edit.ts'
-import { countKeySentences, insertBreak, insertRangeMarkers, setDirective, setKeySentences } from './edit-directives.ts'
+import {
+  countKeySentences,
+  insertBreak,
+  insertPublicMarker,
+  insertRangeMarkers,
+  setDirective,
+  setKeySentences,
+} from './edit-directives.ts'
 import {
   createHidingCheck,
   createJoinCheck,
@@ -9,6 +16,7 @@ import {
   createRemovalCheck,
   createTitleCheck,
   createVisibilityCheck,
+  hasFewerErrors,
   hasMoreSlides,
 } from './verify-edit.ts'
 
@@ -17,7 +25,7 @@ export interface ArticleEdit {
   text: string
   verify: EditCheck
   /** The message key to show if the check fails, where the default would mislead. */
-  refusal?: 'text-too-long'
+  refusal?: 'text-too-long' | 'public-rejected'
 }
 
 /** The edits available for a slide. An action is missing if no directive can express it. */
@@ -64,6 +72,13 @@ export function getSlideActions(text: string, deck: EditorDeck, at: number): Sli
 export function hideSlide(text: string, deck: EditorDeck, index: number): ArticleEdit | undefined {
   const { range } = deck.slides[index]!
   return range && { text: insertRangeMarkers(text, range), verify: createHidingCheck(range) }
+}
+
+/** Accepts a possible leak as a false alarm. */
+export function markAsPublic({ source, passages }: EditorDeck, line: number): ArticleEdit {
+  // A comment is in no passage.
+  const blockLine = passages.find(({ first, last }) => first <= line && line <= last)?.first ?? line
+  return { text: insertPublicMarker(source, blockLine), verify: hasFewerErrors, refusal: 'public-rejected' }
 }
 
 /** Adds a question below the `slide: end` directive, where it goes into the closing slide's notes. */

@@ -57,6 +57,15 @@ export function insertBreak(text: string, { start }: SourcePassage): string {
   return splice(text, line, line, '<!-- slide: break -->\n\n')
 }
 
+/** Inserts `slide: public` above a line. */
+export function insertPublicMarker(text: string, line: number): string {
+  const newline = text.includes('\r\n') ? '\r\n' : '\n'
+  return text
+    .split(/(?<=\n)/)
+    .toSpliced(line - 1, 0, '<!-- slide: public -->', newline, newline)
+    .join('')
+}
+
 /** Adds a line with `slide: hide start` above a range, and one with `slide: hide end` below it. */
 export function insertRangeMarkers(text: string, { first, last }: SlideRange): string {
   const lines = text.split(/(?<=\n)/)

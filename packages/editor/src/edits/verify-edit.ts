@@ -75,13 +75,13 @@ export function createHidingCheck({ first, last }: SlideRange): EditCheck {
     return (
       expected.size === actual.size &&
       [...actual].every(line => expected.has(line)) &&
-      countHidingWarnings(after) <= countHidingWarnings(before)
+      countHidingErrors(after) <= countHidingErrors(before)
     )
   }
 }
 
-function countHidingWarnings({ warnings }: EditorDeck): number {
-  return warnings.filter(({ code }) => code === 'ambiguous-hide' || code === 'unclosed-comment').length
+function countHidingErrors({ errors }: EditorDeck): number {
+  return errors.filter(({ code }) => code === 'ambiguous-hide' || code === 'unclosed-comment').length
 }
 
 /** Checks that two slides became one with the text of both. */
@@ -117,5 +117,7 @@ export function createQuestionCheck(at: number, words: string): EditCheck {
     htmlToWords(after.slides[at]?.note ?? '').includes(normalizeWords(words)) &&
     countMissing(before.slides.map(getBodyText), after.slides.map(getBodyText)) === 0
 }
+
+export const hasFewerErrors: EditCheck = (before, after) => after.errors.length < before.errors.length
 
 export const hasMoreSlides: EditCheck = (before, after) => after.slides.length > before.slides.length

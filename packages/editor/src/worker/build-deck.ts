@@ -1,4 +1,4 @@
-import type { CompileOptions } from '#compiler'
+import type { CompileOptions, Diagnostic } from '#compiler'
 import type { InputFiles } from './input-files.ts'
 import type { EditorDeck, EditorDiagnostic, EditorSlide, RenderedDiagram, WorkerMethods } from './types.ts'
 import { parseSync } from '@slidev/parser'
@@ -13,9 +13,10 @@ import {
   findSourcePassages,
   listPublicLines,
 } from '#compiler/source'
-import { splitDiagramContext } from '#compiler/utils'
+import { isLeak, isWrongResult, splitDiagramContext } from '#compiler/utils'
 import { findOmissions } from '#diagrams/inspect'
 import { buildLesson, buildOutlineLesson } from './lesson.ts'
+import { markHiddenText } from './mark-hidden-text.ts'
 import { openOutline } from './open-outline.ts'
 import { toEditorPassages } from './passage-text.ts'
 import { createScenePlaceholders } from './scene-placeholders.ts'
@@ -26,6 +27,13 @@ const RE_ESCAPED_MARKER = /(?:\\\[|&#91;)(?=click)/gi
 async function renderNote(note: string): Promise<string> {
   const { default: html = '' } = await renderSlots(note.replace(RE_ESCAPED_MARKER, '$&<wbr>'), highlightCode)
   return html
+}
+
+const isBlocking = (warning: Diagnostic) => isLeak(warning) || isWrongResult(warning)
+
+/** Only the open file has line numbers in the editor, so another file's location goes into the message. */
+function toEditorDiagnostic(diagnostic: Diagnostic, openFile: string): EditorDiagnostic {
+  return diagnostic.file === openFile ? diagnostic : { code: diagnostic.code, message: formatDiagnostic(diagnostic) }
 }
 
 /**
@@ -84,18 +92,21 @@ export async function buildEditorDeck(
   const notices = deck.notices.filter(
     ({ code }) => code === 'drawing' || code === 'image-enlarged' || code === 'ambiguous-note',
   )
+  const warnings = [
+    ...deck.warnings.filter(warning => !isBlocking(warning)),
+    ...notices,
+    ...omissions.map(omission => ({ ...omission, file })),
+  ]
+  const editorPassages = passages.flatMap(passage => toEditorPassages(request.source, passage))
   return {
+    source: request.source,
     title: deck.title,
     language: deck.language,
     minutes: deck.minutes,
     slides,
-    warnings: [...deck.warnings, ...notices, ...omissions.map(omission => ({ ...omission, file }))].map(
-      ({ line, message, ...warning }): EditorDiagnostic =>
-        warning.file === file
-          ? { ...warning, line, message }
-          : { message: formatDiagnostic({ ...warning, line, message }) },
-    ),
-    passages: passages.flatMap(passage => toEditorPassages(request.source, passage)),
+    errors: deck.warnings.filter(isBlocking).map(error => toEditorDiagnostic(error, file)),
+    warnings: warnings.map(warning => toEditorDiagnostic(warning, file)),
+    passages: markHiddenText(request, editorPassages, deck),
     publicLines: listPublicLines(deck),
     hiddenRanges: findRangeMarkers(request.source).ranges.filter(({ unclosed }) => !unclosed),
     lesson: citedPassages ? buildOutlineLesson(citedPassages) : buildLesson(deck),

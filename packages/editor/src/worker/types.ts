@@ -25,6 +25,10 @@ export interface EditorPassage extends SourcePassage {
   items?: string[]
   /** The cells of a table. */
   rows?: string[][]
+  /** None of it is public. */
+  isHidden?: boolean
+  /** Whether each sentence or item is in a hidden range. */
+  hiddenParts?: boolean[]
 }
 
 /** A block of public text in the printed lesson. */
@@ -35,10 +39,14 @@ export interface LessonBlock extends Pick<SourcePassage, 'first' | 'last'> {
 }
 
 export interface EditorDeck {
+  /** The text that it was compiled from. Never for an output. */
+  source: string
   title: string
   language: string
   minutes: number
   slides: EditorSlide[]
+  /** Possible leaks and wrong results. They stop every output. */
+  errors: EditorDiagnostic[]
   warnings: EditorDiagnostic[]
   /** The whole source, private content included: for the author's own view, never for an output. */
   passages: EditorPassage[]
@@ -88,7 +96,10 @@ export interface WorkerMethods {
   unpack: { params: { file: InputFile }; result: ImportResult | { exceededLimit: number } }
   /** Converts HTML to Markdown. */
   markdown: { params: { html: string }; result: string }
-  deck: { params: { source: string; file: string; missing: string; notHere: string }; result: EditorDeck }
+  deck: {
+    params: { source: string; file: string; missing: string; notHere: string; isForAudience?: boolean }
+    result: EditorDeck
+  }
 }
 
 export type WorkerRequest = {

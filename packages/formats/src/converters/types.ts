@@ -46,6 +46,8 @@ export interface WarningSink {
 export interface ImportResult {
   files: ImportedFile[]
   warnings: ImportWarning[]
+  /** The entries of a ZIP archive that aren't in `files`. They are saved with the article, and never compiled. */
+  unreadFiles?: ImportedFile[]
 }
 
 /** The fraction of the width or height to cut from each edge, from 0 to 1. */
@@ -54,12 +56,14 @@ export interface Crop {
   top: number
   right: number
   bottom: number
+  /** Rounds the corners by this fraction of each side. 0.5 leaves an ellipse. */
+  radius?: number
 }
 
 export interface ImportOptions {
   /**
-   * Returns the remaining pixels as a new image of the given type, and rejects if it can't decode the image.
+   * Returns the remaining pixels as a new image of the given type, and fails if it can't decode the image.
    * It needs an image codec, so each platform supplies its own.
    */
-  cropImage: (bytes: Uint8Array, crop: Crop, type: 'image/png' | 'image/jpeg') => Promise<Uint8Array>
+  cropImage: (bytes: Uint8Array, crop: Crop, type: 'image/png' | 'image/jpeg') => Uint8Array | Promise<Uint8Array>
 }

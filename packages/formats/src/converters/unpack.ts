@@ -1,6 +1,6 @@
 /** Imports ZIP archives, Word documents and notebooks. Runs in Node and in a worker. */
 import type { SizeBudget } from './size-budget.ts'
-import type { ImportedFile, ImportOptions, ImportResult } from './types.ts'
+import type { ImportedFile, ImportOptions, ImportResult, ImportWarning } from './types.ts'
 import { isAcceptedFile, isArchive } from './accepted-files.ts'
 import { listZipEntries } from './read-zip.ts'
 import { createSizeBudget } from './size-budget.ts'
@@ -19,22 +19,30 @@ async function unpackNested(
 ): Promise<ImportResult> {
   if (depth > MAX_NESTING) throw new Error(`archives are nested more than ${MAX_NESTING} levels deep`)
   if (/\.ipynb$/i.test(file.path)) return (await import('./notebook/convert.ts')).convertNotebook(file)
-  const isWord = /\.docx$/i.test(file.path)
-  const entries = listZipEntries(file.bytes).filter(
-    ({ name }) => isWord || (isAcceptedFile(name) && !RE_HIDDEN_FILE.test(name)),
-  )
+
+  const entries = listZipEntries(file.bytes)
   entries.forEach(({ size }) => spend(size))
-  if (isWord) {
+  if (/\.docx$/i.test(file.path)) {
     const { convertWordDocument } = await import('./word/convert.ts')
     return convertWordDocument(file.path, entries, options, spend)
   }
-  const results: ImportResult[] = []
-  for (const { name, read } of entries) {
-    const entry = { path: name, bytes: read() }
-    const nested = isArchive(name) ? await unpackNested(entry, options, spend, depth + 1) : undefined
-    results.push(nested ?? { files: [entry], warnings: [] })
+
+  const stored = entries
+    .filter(({ name }) => !name.endsWith('/'))
+    .map(({ name, read }) => ({ path: name, bytes: read() }))
+  const storedPaths = new Set(stored.map(({ path }) => path))
+  const files: ImportedFile[] = []
+  const warnings: ImportWarning[] = []
+  for (const entry of stored.filter(({ path }) => isAcceptedFile(path) && !RE_HIDDEN_FILE.test(path))) {
+    const nested = isArchive(entry.path) ? await unpackNested(entry, options, spend, depth + 1) : undefined
+    // A saved archive has the edited Markdown beside the document that it came from.
+    const newFiles = nested ? nested.files.filter(({ path }) => !storedPaths.has(path)) : [entry]
+    files.push(...newFiles)
+    if (nested && newFiles.length > 0) warnings.push(...nested.warnings)
   }
-  return { files: results.flatMap(({ files }) => files), warnings: results.flatMap(({ warnings }) => warnings) }
+
+  const readFiles = new Set(files)
+  return { files, warnings, unreadFiles: stored.filter(entry => !readFiles.has(entry)) }
 }
 
 /**

@@ -48,3 +48,13 @@ it('opens a ZIP as release 9b7368f saved it', async () => {
   const result = await unpack({ path: 'été.zip', bytes: zipSync(files) }, options)
   expect(Object.fromEntries(result.files.map(({ path, bytes }) => [path, bytes]))).toEqual(files)
 })
+
+it('keeps the files that it can’t read, and prefers edited Markdown to the document that it came from', async () => {
+  const notebook = { nbformat: 4, metadata: {}, cells: [{ cell_type: 'markdown', source: '# Original' }] }
+  const others = { 'a.ipynb': strToU8(JSON.stringify(notebook)), 'grades.csv': strToU8('1,2') }
+  const bytes = zipSync({ ...others, 'a.md': strToU8('# Edited') })
+  const { files, unreadFiles } = await unpack({ path: 'a.zip', bytes }, options)
+
+  expect(files).toEqual([{ path: 'a.md', bytes: strToU8('# Edited') }])
+  expect(unreadFiles).toEqual(Object.entries(others).map(([path, bytes]) => ({ path, bytes })))
+})

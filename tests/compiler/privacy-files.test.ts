@@ -34,11 +34,13 @@ it.each([
   ['a download', '---\ndownloads: [FILE]\n---\n\n## A\n\nGet [the file](FILE).'],
   ['a scene', '## A\n\n```scene\nkubectl apply -f FILE\n```'],
   ['a custom slide', '## A\n\nText.\n\n<!-- slide: file b.slide.md -->'],
-])('warns if %s publishes a Secret, unless it is named as an example', async (_, article) => {
+])('stops if %s publishes a Secret, unless it is named as an example', async (_, article) => {
   const compileWith = (name: string) =>
     compileFiles({ 'a.md': article.replaceAll('FILE', name), 'b.slide.md': `# B\n\n<<< ./${name}\n`, [name]: SECRET })
 
-  expect((await compileWith('db.yaml')).warnings).toEqual([expect.stringContaining('its values are public')])
+  await expect(compileWith('db.yaml')).rejects.toMatchObject({
+    problems: [{ severity: 'error', message: expect.stringContaining('its values are public') }],
+  })
   expect((await compileWith('db.example.yaml')).warnings).toEqual([])
 })
 

@@ -120,3 +120,34 @@ it(
     expect(readText(clone, 'slides.fallback.md')).toBe(readText(clone, 'slides.md'))
   },
 )
+
+it('stops at a possible leak on every run, and presents the other slides', { timeout: 600_000 }, () => {
+  const { clone, write, run } = createShortTalk()
+  write('slides.md', readText(clone, 'slides.md').replace('# Watch', '# Mine').replace('# Words', '# Our layoffs'))
+  const edited = readText(clone, 'slides.md')
+
+  const program = `
+    import { loadProject, selectDecks } from './packages/cli/src/deck/project-config.ts'
+    import { createProjectCompiler } from './packages/cli/src/project-compiler.ts'
+    const project = await loadProject()
+    const { compile, getFallback } = createProjectCompiler(project, selectDecks(project)[0], { outDir: project.root })
+    await compile([], () => {}).catch(error => console.error(error.message))
+    console.log(getFallback())
+  `
+  function present(): string {
+    write('present.ts', program)
+    const { stdout, stderr } = runNode(clone, 'present.ts')
+    expect(stderr).toContain(': error: ')
+    return readText(stdout.trim())
+  }
+
+  write(ARTICLE, `${TEXT}\n<!-- mention the layoffs -->\n`)
+  for (const command of ['build', 'check'])
+    expect(run(command)).toMatchObject({ status: 1, stderr: expect.stringMatching(/^slides\.md:\d+: error: /m) })
+  expect(present()).toSatisfy((text: string) => text.includes('# Mine') && !text.includes('layoffs'))
+
+  write(ARTICLE, TEXT.replace('There are', '<!-- slide: hdie -->\n\nThere are'))
+  expect(run('deck')).toMatchObject({ status: 1 })
+  expect(present()).not.toMatch(/layoffs|four words/)
+  expect(readText(clone, 'slides.md')).toBe(edited)
+})

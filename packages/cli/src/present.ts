@@ -26,7 +26,7 @@ export interface PresentOptions {
   /** Path of the deck. */
   entry: string
   compile: CompileFunction
-  /** Returns another file to serve, if the first compilation had to leave the deck as it was. */
+  /** Returns another file to serve, if a compilation had to leave the deck as it was. */
   getFallback?: () => string | undefined
   /** Files and folders that trigger a recompile. Each compilation may add more. */
   watch: string[]
@@ -201,9 +201,17 @@ export async function present(options: PresentOptions): Promise<number> {
     changed.add(path)
     update?.()
   })
+  let nextEntry: string | undefined
   const runLoop = createCoalescingRunner(async () => {
-    showMessage(await recompile())
+    const message = await recompile()
+    showMessage(message)
     watcher.add(watched)
+
+    // The file that Slidev serves may have slides that must be left out, and it can't change files while it runs.
+    const replacement = message.isFailure ? options.getFallback?.() : undefined
+    if (!replacement || replacement === path || !slidev.connected) return
+    nextEntry = replacement
+    slidev.disconnect()
   })
   let updating: Promise<void> | undefined
   update = () => void (updating = runLoop())
@@ -214,5 +222,5 @@ export async function present(options: PresentOptions): Promise<number> {
   const code = await waitForExit(slidev)
   await watcher.close()
   await updating
-  return code
+  return nextEntry ? present({ ...options, entry: nextEntry, open: false }) : code
 }

@@ -13,6 +13,7 @@ import { getDeckOutputPath, selectDecks } from './deck/project-config.ts'
 import { createWarmCompiler } from './deck/warm-compiler.ts'
 import { reportNotices } from './deck/with-decks.ts'
 import { logProgress } from './log/log.ts'
+import { BlockedError } from './log/publication-gate.ts'
 
 /** The decks' inputs, other than the articles. */
 const SOURCES = [
@@ -32,6 +33,7 @@ interface ProjectOptions {
   short?: boolean
   minutes?: number
   downloadImages?: boolean
+  allowLeaks?: boolean
 }
 
 const CHECKOUT_DURATION_MS = 10_000
@@ -70,8 +72,8 @@ export function createProjectCompiler(
     listFilesRecursively([...SOURCES, ...TOOLCHAIN_FILES, dirname(path)]).filter(
       file => file === path || !articles.includes(file),
     )
-  const { short = false, minutes, downloadImages = false } = options
-  const variant = { short, minutes, downloadImages } satisfies CacheKey<ProjectOptions, 'outDir'>
+  const { short = false, minutes, downloadImages = false, allowLeaks = false } = options
+  const variant = { short, minutes, downloadImages, allowLeaks } satisfies CacheKey<ProjectOptions, 'outDir'>
   const hashSources = (deck: ProjectDeck) => `${hashFiles(listSources(deck))} ${JSON.stringify(variant)}`
   const getCacheKey = (deck: ProjectDeck) => `decks/${basename(getOutputPath(deck))}.json`
 
@@ -95,18 +97,17 @@ export function createProjectCompiler(
     const writing = compiler.compile({ output: deck.config.output, options: { ...options, edits } })
     const sources = hashSources(deck)
     const compiled = await writing
-    const { warnings, editedText } = compiled
+    const { warnings, errors, editedText } = compiled
     reportNotices([compiled])
     checkedTexts.set(deck, editedText)
 
     // The deck itself is still outdated.
-    if (compiled.entry !== output) {
-      if (deck === shown) fallback = compiled.entry
-      return warnings
-    }
+    const isOutdated = compiled.entry !== output
+    if (deck === shown && isOutdated) fallback = compiled.entry
+    else if (deck === shown && fallback) writeAndRename(fallback, readFileSync(output, 'utf8'))
 
-    if (deck === shown && fallback) writeAndRename(fallback, readFileSync(output, 'utf8'))
-    if (outdated.delete(deck) && !editedText)
+    if (errors.length > 0) throw new BlockedError(errors)
+    if (!isOutdated && outdated.delete(deck) && !editedText)
       writeCache(getCacheKey(deck), sources, { deck: hashFiles([output]), warnings })
     return warnings
   }

@@ -20,6 +20,7 @@ import { resolveCaptionTargets } from './transform/caption-targets.ts'
 import { allowPhotos } from './transform/images/photo-lookup.ts'
 import { trackPhotos } from './transform/images/track-photos.ts'
 import { normalizeArticle } from './transform/normalize-article.ts'
+import { omitLines } from './transform/omit-lines.ts'
 
 /**
  * Compiles an article to a Slidev deck and verifies that Slidev parses it as intended.
@@ -63,7 +64,7 @@ export function compileWithHooks(source: string, options: CompileOptions, hooks:
   const normalized = reportInlineLimits(source, file, () =>
     normalizeArticle(original, { language, findImage: photos.findImage, diagrams }),
   )
-  const adapted = adaptArticle(normalized, language, options)
+  const adapted = adaptArticle(omitLines(normalized, options.omittedLines), language, options)
   const illustrations = adaptIllustrations(options.illustrations ?? new Map(), adapted.article, adapted.hiddenIds)
 
   const captioned = resolveCaptionTargets(adapted.article, adapted.deckConfig)

@@ -12,6 +12,7 @@ import { reviewLines } from '#compiler/outline'
 import { isLeak } from '#compiler/utils'
 import extension from '#extension'
 import content from '#extension/content'
+import { withoutBrowserInstall } from '../browser/install-policy.ts'
 import { findCommittedDeck } from '../deck/committed-deck.ts'
 import { compileArticle, compileProjectDeck } from '../deck/compile.ts'
 import { listMessages } from '../deck/deck-problems.ts'
@@ -200,7 +201,9 @@ export default defineSubcommand({
     },
   },
   async run({ '_': paths, lang, minutes, strict, json, omitted, review, 'allow-leaks': allowLeaks }) {
-    const { decks, errors, courseProblems, summary } = await compileAll(paths, { lang, minutes, allowLeaks })
+    const { decks, errors, courseProblems, summary } = await withoutBrowserInstall(() =>
+      compileAll(paths, { lang, minutes, allowLeaks }),
+    )
     const outlines = decks.filter(({ citedArticle }) => citedArticle)
     if (review && outlines.length === 0 && errors.length === 0)
       errors.push(new UserError('--review needs an outline. Start one with "podium outline"'))

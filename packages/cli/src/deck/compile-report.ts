@@ -1,10 +1,19 @@
 import type { DeckMessage } from '#client/slidev'
+import { isWrongResult } from '#compiler/utils'
 import { formatError } from '../log/format-error.ts'
 import { formatProblem, parseProblem } from '../log/format-problems.ts'
+import { BlockedError } from '../log/publication-gate.ts'
 
 /** Warnings are compared without line numbers, which shift when text is added above. */
 function stripLineNumbers(warning: string): string {
   return warning.replace(/:\d+:|\bline \d+/g, '')
+}
+
+function describeShownSlides(error: unknown): string {
+  if (!(error instanceof BlockedError)) return 'Showing the last valid slides.'
+
+  const isShown = error.problems.every(isWrongResult)
+  return isShown ? 'You can present these slides, but not export or build them.' : 'The affected slides are left out.'
 }
 
 /**
@@ -41,7 +50,7 @@ export function createCompileReporter(
       }
     } catch (error) {
       isFailed = true
-      const text = `${formatError(error)}${hasDeck() ? '\nShowing the last valid slides.' : ''}`
+      const text = `${formatError(error)}${hasDeck() ? `\n${describeShownSlides(error)}` : ''}`
       log(text)
       return { text, isFailure: true }
     }

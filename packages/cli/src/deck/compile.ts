@@ -30,6 +30,10 @@ import { summarizeCodeFiles } from './summarize-code-files.ts'
 import { summarizeText } from './summarize-text.ts'
 import { DECK_FORMAT } from './write-decks.ts'
 
+export function getDeckPath({ article }: ArticleSource, { outDir, name }: ArticleOptions): string {
+  return join(resolve(outDir), name ?? toSafeFileName(getDeckName(article)))
+}
+
 /**
  * Compiles an article or an outline to NAME.md in a folder, with its images in images/. Applies its entry in the project's
  * deck.config.ts, if there is one.
@@ -38,11 +42,11 @@ import { DECK_FORMAT } from './write-decks.ts'
  * @throws UserError if the language code is invalid
  */
 export async function compileArticle(input: string | ArticleSource, options: ArticleOptions): Promise<CompiledDeck> {
-  const { outDir, name, check } = options
+  const { name, check } = options
   const language = parseLanguage(options.language)
   const requested = typeof input === 'string' ? await resolveArticle(input) : input
   const { article, path } = requested
-  const output = join(resolve(outDir), name ?? toSafeFileName(getDeckName(article)))
+  const output = getDeckPath(requested, options)
   if (resolveRealPath(output) === resolveRealPath(path))
     throw new ArticleError(article, 1, 'the deck would overwrite its article. Choose another folder with --output')
   const loaded = await loadDeckSources(requested, language)
@@ -122,7 +126,12 @@ export async function compileArticle(input: string | ArticleSource, options: Art
     citedArticle: sources.citedArticle,
     outline:
       'passages' in deck
-        ? { passages: deck.passages, diagrams: drawn, articleLanguage: deck.articleLanguage }
+        ? {
+            passages: deck.passages,
+            diagrams: drawn,
+            articleLanguage: deck.articleLanguage,
+            standalone: deck.standalone,
+          }
         : undefined,
     slideList: check ? listSlides(deck) : undefined,
     omitted: check ? listOmitted(deck, sources) : undefined,

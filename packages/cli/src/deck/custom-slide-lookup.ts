@@ -11,10 +11,12 @@ import { ArticleError, decodeArticle } from '#compiler'
 import { decodeIncludedText, decodeUrl } from '#compiler/utils'
 import { readLatin1, stripDataUrl, stripMediaMetadata } from '#formats/images'
 import { createImportStub } from './create-stubs.ts'
+import { findSlideCode } from './find-slide-code.ts'
 import { createTextLookup } from './include-lookup.ts'
 import { createSiteResolver } from './resolve-site-generator-paths.ts'
 import { toSafeFileName } from './safe-file-name.ts'
-import { mayReadAnyKey, stripUnusedFrontmatter } from './strip-frontmatter.ts'
+import { stripUnusedFrontmatter } from './strip-frontmatter.ts'
+import { stripHiddenMarkup } from './strip-hidden-markup.ts'
 
 /** A lookup for custom slides, the files to write next to the deck (path → bytes), and their source paths. */
 export interface CustomSlides {
@@ -30,6 +32,8 @@ export interface CustomSlides {
   /** Warnings about the encoding and metadata of the files. */
   warnings: Set<string>
 }
+
+const HIDDEN_SLIDE = '---\nhide: true\n---\n'
 
 const RE_IMAGE = /\.(?:png|jpe?g|gif|svg|webp|avif)$/i
 const RE_MODULE = /\.(?:vue|m?[jt]s|json)$/
@@ -95,19 +99,15 @@ export function createSlideLookup(article: string, deck: string): CustomSlides {
   /** Returns the path of the copy, relative to the deck. */
   const copySlides = (path: string, text: string): string => {
     const { slides } = parseSync(text, path)
-    const keepsFrontmatter =
-      roots.size > 0 ||
-      mayReadAnyKey(
-        slides.filter(slide => !isHidden(slide)),
-        dirname(deck),
-      )
+    const visible = slides.filter(slide => !isHidden(slide))
+    const slideCode = findSlideCode(visible, path, roots, dirname(deck))
     // Translations share own/, so a subfolder is named after the slide's folder, whichever article includes it.
     const folder = relative(realpathSync(dirname(article)), dirname(path)).replaceAll(sep, '/')
     const segments = folder === '' ? ['own'] : ['own', hashContent(folder.normalize()).slice(0, 8)]
     const ownPrefix = segments.length > 1 ? '../' : './'
     const slideFiles = createSiteResolver(path)
 
-    const copy = removePrivateContent(text, slides, keepsFrontmatter).replace(
+    const copy = removePrivateContent(text, slides, slideCode).replace(
       RE_FILE_REFERENCE,
       (
         all,
@@ -124,6 +124,12 @@ export function createSlideLookup(article: string, deck: string): CustomSlides {
         const found = slideFiles.findInProject(decodeUrl(snippet ?? module ?? media ?? ''))
         if (!found) return all
         if (module && RE_IMAGE.test(module)) return `${script}${ownPrefix}${addFile(found)}`
+        // Vite publishes an imported file too.
+        if (module) {
+          const file = relative('.', found)
+          snippets.set(found, { file, text: decodeIncludedText(readFileSync(found)), kind: 'code snippet' })
+          dependencies.add(found)
+        }
         if (module && RE_MODULE.test(module)) return `${script}${ownPrefix}${addImportStub(found)}`
         if (module) return `${script}${relative(join(dirname(deck), ...segments), found).replaceAll(sep, '/')}`
         return before && RE_KEY.test(before)
@@ -187,20 +193,16 @@ export function createSlideLookup(article: string, deck: string): CustomSlides {
 }
 
 /**
- * Removes unused frontmatter and empties hidden slides, so that their images aren't copied to the site. Hidden slides
+ * Removes unused frontmatter and hidden markup, and empties hidden slides, so that their images aren't copied to the site. Hidden slides
  * themselves remain, because the deck imports the others by number.
  */
-function removePrivateContent(text: string, slides: SourceSlideInfo[], keepsFrontmatter: boolean): string {
+function removePrivateContent(text: string, slides: SourceSlideInfo[], code: string): string {
   const lines = text.split('\n')
   for (const slide of slides.toReversed()) {
     const { start, end } = slide
-    if (isHidden(slide)) lines.splice(start, end - start, '---', 'hide: true', '---', '')
-    else if (slide.frontmatterRaw)
-      lines.splice(
-        start,
-        end - start,
-        stripUnusedFrontmatter(lines.slice(start, end).join('\n'), slide, keepsFrontmatter),
-      )
+    const source = lines.slice(start, end).join('\n')
+    const copy = isHidden(slide) ? HIDDEN_SLIDE : stripHiddenMarkup(stripUnusedFrontmatter(source, slide, code))
+    lines.splice(start, end - start, copy)
   }
   return lines.join('\n')
 }

@@ -35,7 +35,7 @@ export async function readBytes(path: string, file: string): Promise<Uint8Array>
  */
 export async function readSource(path: string, file: string): Promise<ArticleSource> {
   const bytes = await readBytes(path, file)
-  if (isImported(file)) return (await import('../import/import-document.ts')).importDocument(file, bytes)
+  if (isImported(file)) return (await import('../import/import-document.ts')).importDocument(file, bytes, path)
 
   const extension = RE_UNSUPPORTED_DOCUMENT.exec(file)?.[0]
   if (extension) {

@@ -10,6 +10,7 @@ import { getSvgSize } from '#compiler/utils'
 import { chooseRenderer } from '#diagrams/inspect'
 import { getDiagramName } from '#diagrams/source'
 import { parseSizeError } from '#unfold'
+import { BrokenBrowserError } from '../slidev/find-chromium.ts'
 import { renderWithCache } from './diagram-cache.ts'
 import { loadIcons } from './load-icons.ts'
 
@@ -53,6 +54,8 @@ export async function renderArticleDiagrams(
       icons,
     )
   } catch (error) {
+    if (error instanceof BrokenBrowserError) throw error
+
     drawn.problems.push(
       `${article}:${requests[0]!.line - 1}: the diagrams can't be rendered and are ${fallback}: ` +
         `${(error as Error).message.split('\n')[0]}`,

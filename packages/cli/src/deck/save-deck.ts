@@ -84,17 +84,18 @@ function draftMergedDeck(
   { path, file, text: saved }: CommittedDeck,
   generated: GeneratedDeck,
   files: DeckFiles,
-  { check, isCommitted }: ArticleOptions,
+  { check, isCommitted, allowLeaks }: ArticleOptions,
 ): DeckDraft {
   const merged = mergeDecks(saved, generated, file)
-  if (check && isCommitted && merged.text !== saved)
+  if (check && isCommitted && merged.text !== saved && (merged.leaks.length === 0 || allowLeaks))
     throw new UserError(`${file} is out of date. To merge the article's changes, run "npm start" or "npm run export"`)
 
-  function describe({ text, notices, warnings }: MergedDeck): SavedDeck {
+  function describe({ text, notices, warnings, leaks }: MergedDeck): SavedDeck {
     const problems = [
       ...parseProblems('notice', 'deck-edited', notices),
       ...compareReadingView(text, generated.text, file),
       ...parseProblems('warning', 'deck-edited', warnings),
+      ...parseProblems('warning', 'hidden-words', leaks),
     ]
     return { text: generated.text, editedText: text, problems }
   }
@@ -144,17 +145,35 @@ async function draftInPlace(compiled: CompiledSources, files: DeckFiles, options
   return { ...draft, save }
 }
 
+/** Returns an edited deck in which the slides that have words of a new comment are as the article gives them. */
+export async function mergeWithoutLeaks(compiled: CompiledSources, { text, file }: CommittedDeck): Promise<string> {
+  const generated = await generateCommittedDeck(compiled)
+  // Only a comment spares an edit that has its words.
+  const hidden = generated.hidden.map(line => ({ ...line, comment: undefined }))
+  return mergeDecks(text, { ...generated, hidden }, file).text
+}
+
+function getFallbackPath({ path }: DeckFiles): string {
+  return path.replace(/(?:\.md)?$/, '.fallback.md')
+}
+
+/** Writes slides beside a committed deck, and returns their path. */
+export async function writeFallback(files: DeckFiles, text: string): Promise<string> {
+  const fallback = getFallbackPath(files)
+  assertCanOverwrite(fallback, DECK_FORMAT)
+  await writeDecks([files])
+  await writeAtomically(fallback, path => writeFile(path, text))
+  return fallback
+}
+
 /** Writes the slides beside a committed deck, so that presentations and exports still follow the article. */
 function draftFallback(draft: DeckDraft, files: DeckFiles, file: string): DeckDraft {
-  const fallback = files.path.replace(/(?:\.md)?$/, '.fallback.md')
   const warning =
     `${file}: unchanged, because it would lose an illustration. ` +
-    `Until you fix that, the updated slides are in ${basename(fallback)}`
+    `Until you fix that, the updated slides are in ${basename(getFallbackPath(files))}`
 
   async function save(): Promise<SavedDeck> {
-    assertCanOverwrite(fallback, DECK_FORMAT)
-    await writeDecks([files])
-    await writeAtomically(fallback, path => writeFile(path, draft.editedText ?? draft.text))
+    const fallback = await writeFallback(files, draft.editedText ?? draft.text)
     return { ...draft, fallback, problems: [...draft.problems, ...parseProblems('warning', 'illustration', [warning])] }
   }
 

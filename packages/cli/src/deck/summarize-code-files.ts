@@ -37,12 +37,13 @@ function formatCodeFiles(source: Pick<ArticleSource, 'article' | 'path'>, codeFi
 }
 
 /**
- * Names each file that a code block publishes, and counts the talk's own. An outline's reading view also has those of
- * its article.
+ * Names each file that a code block publishes, and counts the talk's own. An outline that publishes its article also has
+ * that article's.
  */
 export function summarizeCodeFiles(deck: Deck, sources: DeckSources): string[] {
   const { cited, citedArticle } = sources
-  const fromArticle = cited && citedArticle ? formatCodeFiles(citedArticle, cited.cited.codeFiles) : []
+  const isStandalone = 'standalone' in deck && deck.standalone !== undefined
+  const fromArticle = cited && citedArticle && !isStandalone ? formatCodeFiles(citedArticle, cited.cited.codeFiles) : []
   return [...formatCodeFiles(sources, deck.codeFiles), ...fromArticle]
 }
 

@@ -1,6 +1,6 @@
 import type { CompileOptions, Deck, DownloadLink, OutlinePassage } from '#compiler'
 import type { Json } from '#compiler/config'
-import type { SlideSummary } from '#compiler/outline'
+import type { SlideSummary, StandaloneOutline } from '#compiler/outline'
 import type { Problem } from '../log/format-problems.ts'
 import type { GateOptions } from '../log/publication-gate.ts'
 import type { OmittedEntry } from './list-omitted.ts'
@@ -19,6 +19,8 @@ export interface OutlineContent {
   diagrams: ArticleDiagrams
   /** Set if the outline is a translation. */
   articleLanguage?: string
+  /** Set unless the article is published too. */
+  standalone?: StandaloneOutline
 }
 
 export interface CompiledDeck extends ArticleSource, Pick<Deck, 'links' | 'linkTargets'> {
@@ -38,7 +40,7 @@ export interface CompiledDeck extends ArticleSource, Pick<Deck, 'links' | 'linkT
   warnings: string[]
   /** `file:line: note: message`. Unlike warnings, they never fail `--strict`. */
   notices: string[]
-  /** The warnings and notices, with their codes. With `check` or `isPresenting`, the errors too. */
+  /** The warnings and notices, with their codes. With `check`, the errors too. */
   problems: Problem[]
   /** With `check`. */
   slideList?: SlideSummary[]
@@ -61,7 +63,7 @@ export interface CompiledDeck extends ArticleSource, Pick<Deck, 'links' | 'linkT
   slidevRoots: string[]
 }
 
-export interface ArticleOptions extends GateOptions, Pick<CompileOptions, 'defaults' | 'findLink'> {
+export interface ArticleOptions extends GateOptions, Pick<CompileOptions, 'defaults' | 'findLink' | 'omittedLines'> {
   /** Folder for the deck and its images. */
   outDir: string
   /** File name of the deck. Defaults to the article's, without the characters that Slidev can't load. */
@@ -86,6 +88,8 @@ export interface ArticleOptions extends GateOptions, Pick<CompileOptions, 'defau
    * `keep` leaves the file as it is, and `replace` regenerates it after a backup.
    */
   edits?: 'merge' | 'keep' | 'replace'
+  /** Publishes an outline's article too, because a course lists it. */
+  publishSource?: boolean
   /** Real paths of the lessons that the course doesn't publish. */
   heldBack?: string[]
   /** Extra Slidev headmatter. */

@@ -1,5 +1,6 @@
 import type { SerializedError } from '../log/format-error.ts'
-import type { ArticleOptions, CompiledDeck } from './types.ts'
+import type { PresentedDeck } from './compile-presented.ts'
+import type { ArticleOptions } from './types.ts'
 import { Worker } from 'node:worker_threads'
 import { resolveProjectPath } from '#base/paths'
 import { deserializeError } from '../log/format-error.ts'
@@ -7,7 +8,7 @@ import { deserializeError } from '../log/format-error.ts'
 /** An article, or the project's deck that has this `output`. */
 export type CompileJob = ({ article: string } | { output: string }) & { options: ArticleOptions }
 
-export type CompileResponse = { deck: CompiledDeck } | { error: SerializedError }
+export type CompileResponse = { deck: PresentedDeck } | { error: SerializedError }
 
 /**
  * A long-lived compiler: the second deck takes a tenth of the time of the first. It runs in a worker thread, which can
@@ -15,7 +16,7 @@ export type CompileResponse = { deck: CompiledDeck } | { error: SerializedError 
  */
 export interface WarmCompiler {
   /** Writes a deck. Only one job may run at a time. Errors keep their kind, stack and cause. */
-  compile: (job: CompileJob) => Promise<CompiledDeck>
+  compile: (job: CompileJob) => Promise<PresentedDeck>
   /** Makes the next job reload all code, scenes and captions. */
   restart: () => void
 }

@@ -1,7 +1,7 @@
 import { Buffer } from 'node:buffer'
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { basename, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { resolveProjectPath } from '#base/paths'
@@ -38,23 +38,36 @@ it.each(['\n', '\r\n'])('removes unused frontmatter keys and comments from every
 })
 
 it.each([
-  ['an expression', 'center', '{{ $frontmatter.remark }}'],
-  ['a script', 'center', '<script setup>\nimport x from "x"\n</script>'],
-  ['an unknown layout', 'mine', 'Text'],
-  ['an unknown component', 'center', '<Counter />'],
-])('keeps the frontmatter that %s might read', (_, layout, body) => {
-  expect(copySlide(`---\nlayout: ${layout}\nremark: kept\n---\n\n${body}\n`).text).toContain('remark: kept')
-})
+  ['an expression', '{{ $frontmatter.remark }}', ''],
+  ['a script', '<script setup>\nconst { remark } = $frontmatter\n</script>', ''],
+  ['an imported module', '<script setup>\nimport x from "./read.ts"\n</script>', 'read.ts'],
+  ['a layout of its root', 'Text', 'layouts/mine.vue'],
+  ['a component of its root', '<Counter />', 'components/Counter.vue'],
+  ["a layout in the deck's folder", 'Text', 'deck/layouts/mine.vue'],
+])('keeps only the key that %s names', (_, body, file) => {
+  if (file) {
+    mkdirSync(dirname(join(folder, file)), { recursive: true })
+    writeFileSync(join(folder, file), '// todo: rename\ndefineProps(["remark"])\n')
+  }
+  const { text } = copySlide(`---\nslidevRoot: true\nremark: kept # SECRET\ntodo: SECRET\n---\n\nA todo.\n\n${body}\n`)
 
-it('removes comments even if it keeps every key', () => {
-  const { text, frontmatters } = copySlide('---\nslidevRoot: true\n# SECRET\ncolor: "#f00" # SECRET\n---\n\n# A\n')
+  expect(text).toContain('remark: kept')
   expect(text).not.toContain('SECRET')
-  expect(frontmatters).toEqual([{ slidevRoot: true, color: '#f00' }])
 })
 
-it('keeps the frontmatter if the deck has its own layouts', () => {
-  mkdirSync(join(folder, 'deck', 'layouts'), { recursive: true })
-  expect(copySlide('---\nlayout: center\nremark: kept\n---\n\n# A\n').text).toContain('remark: kept')
+it('empties comments and hidden elements, unless code can show them', () => {
+  const kept = [
+    '<p ref="hint" hidden>Hint</p>',
+    '<p class="hidden md:block">Wide</p>',
+    '<p class="overflow-hidden" title="not hidden">Text</p>',
+    '`<b hidden>Code</b>`',
+    '<!-- A note -->',
+  ].join('\n\n')
+  const hidden = '<div hidden><div>A</div>SECRET</div>\n\n<p style="display: none">SECRET</p>\n\n<!-- SECRET -->'
+  const { text } = copySlide(`# A\n\n${hidden}\n\n${kept}\n`)
+
+  expect(text).not.toContain('SECRET')
+  expect(text).toContain(kept)
 })
 
 it("keeps every key that Podium's layouts and slide components read", () => {
@@ -93,7 +106,7 @@ it.each([
   expect(copySlide(`# A\n\n${markdown}\n`).text).toMatch(expected)
 })
 
-it('warns about markers in custom slides, their snippets and drawings, unless they are hidden', async () => {
+it('rejects markers in custom slides, their snippets and drawings, unless they are hidden', async () => {
   const range = (text: string) => `<!-- slide: hide start -->\n${text}\n<!-- slide: hide end -->`
   const drawing = `<svg viewBox="0 0 868 330">\n${range('<text x="200" y="165">ZQ</text>')}\n</svg>`
   const slides = [
@@ -116,10 +129,10 @@ it('warns about markers in custom slides, their snippets and drawings, unless th
   const leaks = problems.filter(({ code }) => code === 'not-hidden')
 
   expect(leaks.map(({ severity, file = '', line }) => `${severity} ${basename(file)}:${line}`)).toEqual([
-    'warning a.slide.md:3',
-    'warning a.slide.md:27',
-    'warning a.py:2',
-    'warning a.drawing.svg:2',
+    'error a.slide.md:3',
+    'error a.slide.md:27',
+    'error a.py:2',
+    'error a.drawing.svg:2',
   ])
   expect(JSON.stringify(leaks)).not.toContain('ZQ')
 })

@@ -35,9 +35,9 @@ function writeFiles(files: Record<string, string>): string {
   return join(root, 'course')
 }
 
-async function compileFiles(files: Record<string, string>, article = 'lab.md') {
+async function compileFiles(files: Record<string, string>, article = 'lab.md', allowLeaks = false) {
   const folder = writeFiles(files)
-  const deck = await compileArticle(join(folder, article), { outDir: join(folder, '../out') })
+  const deck = await compileArticle(join(folder, article), { outDir: join(folder, '../out'), allowLeaks })
   const copies = join(folder, '../out/downloads')
   const published = existsSync(copies) ? readdirSync(copies).map(name => readFileSync(join(copies, name), 'utf8')) : []
   return { deck, published, text: readFileSync(deck.entry, 'utf8') }
@@ -136,16 +136,20 @@ it.each(Object.entries(BLOCK_MARKERS))(
   },
 )
 
-it('strips the metadata of an SVG, and warns about a secret', async () => {
+it('strips the metadata of an SVG, and stops at a secret', async () => {
   const svg = `<svg><metadata>Ada</metadata>\n<text>ghp_${'a1B'.repeat(12)}</text></svg>`
-  const { deck, text, published } = await compileFiles({ 'lab.md': createLesson('a.svg'), 'a.svg': svg })
+  const files = { 'lab.md': createLesson('a.svg'), 'a.svg': svg }
+  await expect(compileFiles(files)).rejects.toMatchObject({ problems: [{ code: 'possible-secret' }] })
+
+  const { deck, text, published } = await compileFiles(files, 'lab.md', true)
   expect(published).toEqual([expect.not.stringContaining('Ada')])
   expect(text).toContain('.bin" download="a&#46;svg"')
   expect(deck.problems).toMatchObject([{ code: 'possible-secret' }])
 })
 
 it("links from an outline's reading view", async () => {
-  const outline = '---\nsource: lab.md\n---\n\n## Start\n<!-- from: "Download it now" -->\n\nDownload it\n'
+  const outline =
+    '---\nsource: lab.md\npublishSource: true\n---\n\n## Start\n<!-- from: "Download it now" -->\n\nDownload it\n'
   const { deck } = await compileFiles(
     { 'lab.md': createLesson('a.yaml'), 'a.yaml': 'a', 'lab.outline.md': outline },
     'lab.outline.md',

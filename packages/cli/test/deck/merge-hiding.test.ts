@@ -137,7 +137,7 @@ describe('a comment that changes no slide', () => {
     expect(text).toContain(`Mine: ${line}`)
     expect(warnings).toEqual([])
     expect(notices).toEqual([expect.stringMatching(/^slides\.md:\d+: slide "nodes" keeps your edits/)])
-    expect(mergeDecks(text, generated, 'slides.md')).toEqual({ text, notices: [], warnings: [] })
+    expect(mergeDecks(text, generated, 'slides.md')).toEqual({ text, notices: [], warnings: [], leaks: [] })
   })
 
   it.each([
@@ -170,26 +170,28 @@ describe('a comment that changes no slide', () => {
   })
 
   it.each([
-    ['TODO: wait', 'Wait', '"wait"'],
-    ['TODO: Tighten this', 'Tighten limits', '"Tighten"'],
-    ['Dessiner un schéma', 'Dessiner', '"Dessiner"'],
-    ['TODO: find a better example', 'A Better Example', '"better", "example"'],
-    ['TODO: Simplify. Analogies help Zoé', 'Simplify with analogies (TODO)', '"TODO", "Simplify", "Analogies"'],
-    ['TODO: TOO VAGUE', 'less vague', '"VAGUE"'],
-    ['TODO: a 5-minute break', 'One minute', '"minute"'],
-    ['\nTODO:\r\nwe lose our biggest customer\n', 'We lose our biggest pod', '"we", "lose", "our", "biggest"'],
-    ['one --> <!-- more', 'One more', '"one", "more"'],
-    ['À FAIRE : Vérifier l’échéance', 'Vérifier son échéance', '"Vérifier", "échéance"'],
-    ['Schéma trop chargé', 'Un schéma', '"Schéma"'],
-  ])('the comment %j keeps the edit "%s", and warns once about %s', async (comment, line, words) => {
+    ['TODO: wait', 'Wait'],
+    ['TODO: Tighten this', 'Tighten limits'],
+    ['Dessiner un schéma', 'Dessiner'],
+    ['TODO: find a better example', 'A Better Example'],
+    ['TODO: Simplify. Analogies help Zoé', 'Simplify with analogies (TODO)'],
+    ['TODO: TOO VAGUE', 'less vague'],
+    ['TODO: a 5-minute break', 'One minute'],
+    ['\nTODO:\r\nwe lose our biggest customer\n', 'We lose our biggest pod'],
+    ['one --> <!-- more', 'One more'],
+    ['À FAIRE : Vérifier l’échéance', 'Vérifier son échéance'],
+    ['Schéma trop chargé', 'Un schéma'],
+  ])('the comment %j keeps the edit "%s", which is a leak until it is fixed', async (comment, line) => {
     const { generated, ...merged } = await addComment(comment, addLine(line))
     const { text } = merged
 
     expect(text).toContain(`Mine: ${line}`)
     expect(merged.notices).toEqual([])
-    expect(merged.warnings).toEqual([expect.stringContaining(`"nodes" keeps your edits, which share ${words} with`)])
+    expect(merged.warnings).toEqual([])
+    expect(merged.leaks).toEqual([expect.stringContaining('"nodes" has an edit with words')])
     expect(hasLostEdits(merged)).toBe(false)
-    expect(mergeDecks(text, generated, 'slides.md')).toEqual({ text, notices: [], warnings: [] })
+    expect(mergeDecks(text, generated, 'slides.md')).toEqual({ text, notices: [], warnings: [], leaks: merged.leaks })
+    expect(mergeDecks(text.replace(`Mine: ${line}`, 'Mine'), generated, 'slides.md').leaks).toEqual([])
   })
 
   it.each([

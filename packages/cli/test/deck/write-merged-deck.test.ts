@@ -6,7 +6,7 @@ import { addPartChecksums } from '../../src/deck/merge/merge-decks.ts'
 import { writeMergedDeck } from '../../src/deck/merge/write-merged-deck.ts'
 
 const DECK = addPartChecksums({ text: '---\nrouteAlias: cover\n---\n\n# Old\n', hidden: [] })
-const merge = (saved: string) => ({ text: saved.replace('# Old', '# New'), notices: [], warnings: [] })
+const merge = (saved: string) => ({ text: saved.replace('# Old', '# New'), notices: [], warnings: [], leaks: [] })
 
 function createDeck() {
   const folder = mkdtempSync(join(tmpdir(), 'merged-deck-'))

@@ -5,9 +5,11 @@ import type { DiagnosticCode } from './diagnostic-codes.ts'
 const LEAK_CODES: ReadonlySet<string> = new Set<DiagnosticCode>([
   'ambiguous-hide',
   'ambiguous-note',
+  'covered-content',
   'draft-included',
   'draft-marker',
-  'hidden-range',
+  'hidden-words',
+  'image-not-cropped',
   'not-hidden',
   'possible-secret',
   'private-text',

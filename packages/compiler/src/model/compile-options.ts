@@ -33,6 +33,12 @@ export interface DownloadLink {
 /** Resolves a link to a file. Returns undefined if `downloads` doesn't list it, and no `link` if it isn't published. */
 export type DownloadLookup = (url: string, isPublic: boolean) => { link?: DownloadLink } | undefined
 
+/** 1-based and inclusive. */
+export interface OmittedLines {
+  first: number
+  last: number
+}
+
 export interface CompileOptions {
   /** The article's name in diagnostics and in each slide's `source`. */
   file: string
@@ -69,6 +75,8 @@ export interface CompileOptions {
   minutes?: number
   /** Counts a minute for each slide, as an outline does, instead of estimating its content. */
   hasFixedTimes?: boolean
+  /** Leaves out what starts on these lines of the file. See `findAffectedLines`. */
+  omittedLines?: readonly OmittedLines[]
 }
 
 export type PublishedFileKind = 'custom slide' | 'drawing' | 'code snippet'

@@ -3,7 +3,6 @@ import type { HiddenText } from './hidden-text.ts'
 import type { SlideVersions } from './match-slides.ts'
 import type { MergeBase } from './merge-base.ts'
 import type { SplitSlide } from './slide-parts.ts'
-import { hashValue } from '../../slidev/checksum-block.ts'
 import { findExposingSlides, findRestoredSlides, findRestoredText } from './find-exposing-slides.ts'
 import { findHarmlessEdits } from './find-harmless-edits.ts'
 import { RE_PODIUM_COMMENT } from './hidden-text.ts'
@@ -14,13 +13,8 @@ interface HidingOutcome {
   exposing: Map<SlideVersions, SplitSlide | undefined>
   /** The edited slides that only just escape that, with the words that they share with a new comment. */
   spared: Map<SlideVersions, SharedWord[]>
-  /** The hidden lines, with the checksums to store. */
+  /** The hidden lines to store. One whose words stay in an edit isn't, so that every merge reports it. */
   recorded: HiddenText[]
-}
-
-/** Stored for a comment whose words stayed in an edit, so that they count as new if another marker hides them. */
-function hashAsComment({ checksum }: HiddenText): string {
-  return hashValue(`comment ${checksum}`)
 }
 
 /** `texts` has the checksum of each slide that the article gives now. */
@@ -30,10 +24,7 @@ export function applyHiding(
   base: MergeBase,
   texts: MergeBase['texts'],
 ): HidingOutcome {
-  const reported = new Set(hidden.filter(line => line.comment && base.hidden.has(hashAsComment(line))))
-  const newlyHidden = hidden.filter(
-    line => !base.hidden.has(line.checksum) && !reported.has(line) && !RE_PODIUM_COMMENT.test(line.text),
-  )
+  const newlyHidden = hidden.filter(line => !base.hidden.has(line.checksum) && !RE_PODIUM_COMMENT.test(line.text))
   const unchangedIds = [...texts.keys()].filter(id => texts.get(id) === base.texts.get(id))
 
   const suspects = findExposingSlides(slides, newlyHidden)
@@ -42,7 +33,7 @@ export function applyHiding(
   for (const slide of restored) harmless.delete(slide)
 
   const spared = new Map([...harmless].filter(([slide]) => resetSlide(slide, suspects.get(slide)).hasLostEdits))
-  for (const { line } of [...spared.values()].flat()) reported.add(line)
+  const repeated = new Set([...spared.values()].flat().map(({ line }) => line))
 
   return {
     exposing: new Map([
@@ -50,6 +41,6 @@ export function applyHiding(
       ...[...suspects].filter(([slide]) => !harmless.has(slide)),
     ]),
     spared,
-    recorded: hidden.map(line => (reported.has(line) ? { ...line, checksum: hashAsComment(line) } : line)),
+    recorded: hidden.filter(line => !repeated.has(line)),
   }
 }

@@ -3,7 +3,7 @@ import type { HiddenText } from './hidden-text.ts'
 import type { SlideVersions } from './match-slides.ts'
 import type { SplitSlide } from './slide-parts.ts'
 import { findExposingSlides, listPublicTexts } from './find-exposing-slides.ts'
-import { findSpelling, listTerms } from './hidden-text.ts'
+import { listTerms } from './hidden-text.ts'
 import { isIdentifyingTerm } from './is-identifying-term.ts'
 import { getSlideId, isFormerSlide, isSlideUnchanged } from './merge-base.ts'
 import { listDifferentParts } from './slide-parts.ts'
@@ -12,7 +12,6 @@ type Replacements = Map<SlideVersions, SplitSlide | undefined>
 
 /** A word or a number that an edit shares with new hidden text, and that the article publishes nowhere. */
 export interface SharedWord {
-  word: string
   line: HiddenText
   /** It is from a comment that changes no slide, is no name, and has no digit. */
   isOrdinary: boolean
@@ -45,7 +44,6 @@ function listSharedWords(
     line.secrets
       .filter(term => terms.has(term))
       .map(term => ({
-        word: findSpelling(term, line.text),
         line,
         isOrdinary: comments.includes(line) && !isIdentifyingTerm(term, line.comment!, edit),
       })),

@@ -50,11 +50,6 @@ export function listTerms(text: string): string[] {
   return [...(plain.match(RE_WORD) ?? []), ...numbers, ...numbers.map(text => text.replace(RE_NUMBER_SEPARATOR, ''))]
 }
 
-/** Returns a term as a text writes it, with its accents and capitals. */
-export function findSpelling(term: string, text: string): string {
-  return text.match(RE_WORD)?.find(word => listTerms(word).includes(term)) ?? term
-}
-
 /** `count` tells apart the lines of one slide that hide the same words. */
 export function hashHiddenWords(alias: string | undefined, words: string[], count = 1): string {
   return hashValue([alias, ...words.toSorted(), count].join(' '))

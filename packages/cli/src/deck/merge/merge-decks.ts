@@ -1,4 +1,3 @@
-import type { SharedWord } from './find-harmless-edits.ts'
 import type { HiddenText } from './hidden-text.ts'
 import type { SlideVersions } from './match-slides.ts'
 import type { MergeBase } from './merge-base.ts'
@@ -28,13 +27,17 @@ export interface MergedDeck {
   text: string
   /** `file:line: message`, for each slide that both files changed, or that keeps its edits despite hiding. */
   notices: string[]
-  /** The same, for each slide that lost an edit to hiding, has words of a new comment, or has a new picture. */
+  /** The same, for each slide that lost an edit to hiding, or has a new picture. */
   warnings: string[]
+  /** The same, for each slide whose edits have words of a new comment. */
+  leaks: string[]
 }
 
 const HIDING_REASON = 'because it could show text that the article now hides. Your version is in the backup'
 const KEPT_DESPITE_HIDING =
   "keeps your edits, because they share no private word with its section's new hidden text. Check that they don't reveal it"
+const REPEATS_COMMENT =
+  'has an edit with words that the article has only in a new comment of that section. Reword the edit or the comment'
 const NEW_PICTURE = 'has a new picture, and keeps your captions and notes. Check that they fit its steps'
 const MALFORMED_SLIDE =
   "the article's changes can't be merged. Fix this slide's front matter, and close its code blocks and comments"
@@ -80,19 +83,8 @@ function findMalformedSlide(
   )
 }
 
-function describeSharedWords(shared: SharedWord[]): string {
-  const words = [...new Set(shared.map(({ word }) => `"${word}"`))].join(', ')
-  return `keeps your edits, which share ${words} with a new comment in the article. If that is private, remove it from this slide`
-}
-
-function listWarnings({
-  sharedWords,
-  hasNewPicture,
-  hasLostEdits,
-  merged,
-}: SlideOutcome & { sharedWords?: SharedWord[] }): string[] {
+function listWarnings({ hasNewPicture, hasLostEdits, merged }: SlideOutcome): string[] {
   const warnings: string[] = []
-  if (sharedWords?.length) warnings.push(describeSharedWords(sharedWords))
   if (hasLostEdits) warnings.push(`${merged ? "now has the article's version" : 'is removed'}, ${HIDING_REASON}`)
   if (hasNewPicture) warnings.push(NEW_PICTURE)
   return warnings
@@ -149,7 +141,8 @@ export function mergeDecks(saved: string, generated: GeneratedDeck, file: string
     ...(slide.conflict ? [describe(slide, `${slide.conflict}, or run "npm run deck" to replace all edits`)] : []),
     ...(slide.sharedWords?.length === 0 ? [describe(slide, KEPT_DESPITE_HIDING)] : []),
   ])
-  if (text === addMergeBase(joinDeck(edited), base)) return { text: saved, notices, warnings: [] }
+  const leaks = outcomes.flatMap(slide => (slide.sharedWords?.length ? describe(slide, REPEATS_COMMENT) : []))
+  if (text === addMergeBase(joinDeck(edited), base)) return { text: saved, notices, warnings: [], leaks }
 
   const malformed = findMalformedSlide(ordered, reread)
   if (malformed)
@@ -166,5 +159,6 @@ export function mergeDecks(saved: string, generated: GeneratedDeck, file: string
     text: saved.includes('\r\n') ? text.replaceAll('\n', '\r\n') : text,
     notices,
     warnings,
+    leaks,
   }
 }

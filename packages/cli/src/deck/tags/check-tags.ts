@@ -8,7 +8,8 @@ import { parseSync } from '@slidev/parser'
 import { closestMatch } from 'leven'
 import { camelize } from 'vue'
 import { resolveProjectPath } from '#base/paths'
-import { findSecrets, SECRET_WARNING } from '#compiler'
+import { blankAcceptedLines, findSecrets, SECRET_WARNING } from '#compiler'
+import { isLeak } from '#compiler/utils'
 import extension from '#extension'
 import { findIllustrationFile } from '../../illustration-files.ts'
 import { formatProblem } from '../../log/format-problems.ts'
@@ -78,11 +79,17 @@ export async function checkTags(sources: ReadonlyMap<string, string>, deck: Chec
       found.push(...findPublishedKeys(written, markdown), ...findLongCaptions(slide, lines))
       for (const { severity = 'warning', code, line, message } of found) {
         const problem = { severity, code, file, line: slide.contentStart + line, message }
+        if (isLeak(problem) && isAcceptedLine(text, problem.line)) continue
         problems.set(formatProblem(problem), problem)
       }
     }
   }
   return [...problems.values()]
+}
+
+function isAcceptedLine(text: string, line: number): boolean {
+  const getLine = (source: string) => source.split('\n')[line - 1]
+  return getLine(blankAcceptedLines(text, 'custom slide')) !== getLine(text)
 }
 
 /** Returns a slide's Markdown without its front matter and its note. */

@@ -4,12 +4,15 @@ import type { Leak } from '../../model/diagnostics.ts'
 import type { FoundImage } from '../../model/image-lookup.ts'
 import type { CodeSpans } from '../../parse/scanner/find-code.ts'
 import type { Span } from '../../parse/scanner/spans.ts'
+import { parseMarkdown } from '../../parse/markdown/parse.ts'
+import { findAcceptedLines } from '../../parse/privacy/find-accepted-lines.ts'
 import { findMarkers, isHidingDirective, isMarkdownLanguage } from '../../parse/privacy/find-markers.ts'
 import { findStrayArrows } from '../../parse/privacy/find-stray-arrows.ts'
 import { findCode } from '../../parse/scanner/find-code.ts'
 import { scanSource } from '../../parse/scanner/scan-source.ts'
 import { maskSpans, readSpan } from '../../parse/scanner/spans.ts'
 import { createLineLookup } from '../../text/line-lookup.ts'
+import { findSlideMarkers } from './find-slide-markers.ts'
 
 const FIXES: Record<PublishedFileKind, string> = {
   'custom slide': 'Remove the text, or hide its slide with hide: true',
@@ -39,12 +42,29 @@ export function findFileLeaks(text: string, kind: PublishedFileKind): Leak[] {
   const arrowMessage =
     'the comment above ends at an earlier arrow, so the text up to this --> is public. Remove that text'
 
-  return [
+  const leaks = [
     ...markers
       .filter(({ isExempt }) => !isExempt)
       .map(({ offset, name }) => createLeak(offset, `${name} hides nothing in a ${kind}. ${FIXES[kind]}`)),
     ...arrows.filter(({ isPaired }) => !isPaired).map(({ offset }) => createLeak(offset, arrowMessage)),
   ]
+  if (kind !== 'custom slide') return leaks
+
+  const others = findSlideMarkers(text, [...code.blocks, ...code.inline])
+    .map(offset => createLeak(offset, `this marker hides nothing in a ${kind}. ${FIXES[kind]}`))
+    .filter(({ line }) => !leaks.some(leak => leak.line === line))
+  return [...leaks, ...others]
+}
+
+/** Empties the lines of a custom slide that `slide: public` covers, so that no check reports them. */
+export function blankAcceptedLines(text: string, kind: PublishedFileKind): string {
+  if (kind !== 'custom slide' || !text.includes('slide:')) return text
+
+  const accepted = findAcceptedLines(parseMarkdown(text), text)
+  return text
+    .split('\n')
+    .map((line, index) => (accepted.has(index) ? '' : line))
+    .join('\n')
 }
 
 /** Checks a drawing's source, whose comments the compiled drawing lacks. It is reported only if an output shows it. */

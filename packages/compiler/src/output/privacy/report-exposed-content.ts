@@ -6,6 +6,7 @@ import type { Illustration } from '../../model/illustration-types.ts'
 import type { FoundDrawing } from '../../model/image-lookup.ts'
 import type { ArticleSources } from './report-leftover-markers.ts'
 import { slug } from 'github-slugger'
+import { isAcceptedLine } from '../../model/article.ts'
 import { isLabel } from '../../model/blocks.ts'
 import { parseHeading } from '../../model/headings.ts'
 import { getIllustrationKey } from '../../model/illustration-types.ts'
@@ -14,9 +15,10 @@ import { listCredits } from '../../model/slide-credits.ts'
 import { findNodes, isParent, walkTree } from '../../model/tree.ts'
 import { describePublicSecrets, findSecretLines } from '../../parse/includes/secret-files.ts'
 import { RE_PRIVATE_TITLE, RE_QUALIFIED_TITLE } from '../../parse/privacy/private-titles.ts'
+import { isAcceptedInInclude } from '../../parse/privacy/source-block.ts'
 import { listPublicBlocks } from '../../transform/public-content.ts'
 import { listPublicOrigins } from '../list-code-files.ts'
-import { findFileLeaks } from './find-file-leaks.ts'
+import { blankAcceptedLines, findFileLeaks } from './find-file-leaks.ts'
 import { findSecrets, SECRET_WARNING } from './find-secrets.ts'
 import { listPublishedText } from './list-published-text.ts'
 import { reportLeftoverMarkers } from './report-leftover-markers.ts'
@@ -40,27 +42,40 @@ export function reportExposedContent(article: Article, options: ExposureOptions)
   const { files = [], drawings = [] } = options
   const { report } = article
   const blocks = listPublicBlocks(article)
+  const checked = blocks.filter(block => !isAcceptedInInclude(block))
 
   for (const { line, message } of article.nearMisses) report.warn(line, message, 'not-hidden', article.file)
-  reportLeftoverMarkers(listPublishedText(blocks, article), article, options)
+  reportLeftoverMarkers(listPublishedText(checked, article), article, options)
   reportIgnoredHide(blocks, article)
   reportPrivateLookingText(blocks, article, options)
 
-  for (const { file, path = file, text, kind } of files) {
+  for (const { file, path = file, text: written, kind } of files) {
+    const text = blankAcceptedLines(written, kind)
     for (const { line, message } of findFileLeaks(text, kind)) report.warn(line, message, 'not-hidden', file)
 
     const [secret] = findSecretLines(path, text) ?? []
     if (secret !== undefined) report.warn(secret + 1, describePublicSecrets('this file'), 'possible-secret', file)
+
+    // The keys in a custom slide are checked with its tags, after its props are stripped.
+    const [key] = kind === 'code snippet' && secret === undefined ? findSecrets(text) : []
+    if (key !== undefined)
+      report.warn(text.slice(0, key).split('\n').length, `this ${SECRET_WARNING}`, 'possible-secret', file)
   }
-  for (const { address, line, hasSecrets, leak } of listPublicOrigins(article)) {
+  for (const { address, line, hasSecrets, leak } of listPublicOrigins(article, checked)) {
     if (hasSecrets) report.warn(line, describePublicSecrets(address), 'possible-secret')
     if (leak) report.warn(line, leak, 'not-hidden')
   }
 
-  const shown = findNodes(blocks, 'image').flatMap(({ data }) => data?.svgDrawing ?? [])
-  for (const { file, lineOffset = 0, leaks = [] } of new Set([...drawings, ...shown])) {
+  const shown = listDrawings(checked.filter(block => !isAcceptedLine(article, getStartLine(block, article))))
+  const inBlocks = new Set(listDrawings(blocks).map(({ file }) => file))
+  const others = drawings.filter(({ file }) => !inBlocks.has(file) || file === article.file)
+  for (const { file, lineOffset = 0, leaks = [] } of new Set([...others, ...shown])) {
     for (const { line, message } of leaks) report.warn(line + lineOffset, message, 'not-hidden', file)
   }
+}
+
+function listDrawings(blocks: RootContent[]): FoundDrawing[] {
+  return findNodes(blocks, 'image').flatMap(({ data }) => data?.svgDrawing ?? [])
 }
 
 /** Warns about keys, solutions, and titles such as "Instructor notes". */
@@ -79,6 +94,8 @@ function reportPrivateLookingText(blocks: RootContent[], article: Article, { ill
   }
 
   for (const [index, block] of blocks.entries()) {
+    if (isAcceptedInInclude(block)) continue
+
     // A node without a position is on its parent's line.
     const lines = new Map<Nodes, number>()
     walkTree(block, (node, parent) => {

@@ -326,17 +326,15 @@ it.each([
   '<div class="hidden md:block">Kept</div>',
   '<div style="overflow: hidden">Kept</div>',
   '::: tip The hidden layer\nKept\n:::',
-  '::: {.content-hidden when-format="pdf"}\nKept\n:::',
+  '::: {.content-hidden when-format="docx"}\nKept\n:::',
   'Enter <your hidden token> here. Kept',
   'It is 100%% Kept and 50%% not.',
   '$x^{--}$ Kept $y^{--}$',
   '{% highlight html %}\n<p hidden>Kept</p>\n{% endhighlight %}',
   '<pre>a %% Kept %% b</pre>',
   '=== "HTML"\n\n    ```html\n    <p hidden>Kept</p>\n    ```',
-  '[Link][a]\n\n## Exam\n\n<!-- slide: hide -->\n\n[a]: https://example.org/Kept',
   '> Speaker notes: Private.\n\nKept',
   'Code:\n\n    <p hidden>Kept</p>',
-  'Text.[^1]\n\n## Exam\n\n<!-- slide: hide -->\n\n[^1]: Kept',
 ])('keeps public: %j', fragment => {
   expect(render(createArticle(fragment)).texts.readingView).toContain('Kept')
 })

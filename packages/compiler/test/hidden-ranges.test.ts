@@ -33,7 +33,7 @@ describe('a hidden range', () => {
     '<!–Slide : HIDE  Start–>\nZQ\n<!--slide:hide end-->\nPub1',
     'Pub1\n\n«\nZQ\n\n<!-- note: ZQ -->\n<!-- private -->\n\nSpeaker notes: ZQ\n»\n\n## Toads\n\nPub2',
     'Pub1\n\n«\n## ZQ\n\n<!-- slide: hide -->\n\nZQ\n»\n\n## Toads\n\nPub2',
-    'Pub1[^a] [link][b]\n\n«\nZQ[^c]\n\n[^a]: Pub2[^d]\n\n[b]: https://example.org/Pub3\n\n[^c]: ZQ\n\n[^d]: Pub4\n»',
+    '<!-- Slide: Hide Begin -->\nZQ\n»\nPub1',
     'Pub1 <!-- [^a] -->\n\n«\n[^a]: ZQ\n»',
     'Pub1 `[^a]`\n\n«\n[^a]: ZQ\n»',
     'Pub1\n\n<!-- note:\nSay\n«\nZQ « ZQ » ZQ\n»\nthis\n-->',
@@ -82,7 +82,7 @@ describe('a hidden range', () => {
     },
   )
 
-  it.each(['hide begin', 'hide start here', 'hide stop', 'hide-start', 'start hide'])('rejects slide: %s', marker => {
+  it.each(['hide start here', 'hide stop', 'hide-start', 'start hide'])('rejects slide: %s', marker => {
     expect(() => compileBody(`<!-- slide: ${marker} -->\n\nZQ`)).toThrow('To hide a range, write exactly')
   })
 
@@ -92,7 +92,7 @@ describe('a hidden range', () => {
     'Pub1 <!-- ZQ\n\n«\n\nZQ\n\n»\n\nZQ -->',
   ])('keeps the comment around it private in %j', body => expectHidden(body, []))
 
-  it.each(['Slide: Hide Begin', 'hide start'])('warns about %s', marker => {
+  it.each(['Silde: Hide Begin', 'hide start'])('warns about %s', marker => {
     expect(compileBody(`<!-- ${marker} -->\n\nText.`).warnings).toMatchObject([{ line: 5 }])
   })
 
@@ -114,7 +114,7 @@ describe('a hidden range', () => {
 
   it('warns if it crosses the edge of the front matter', () => {
     const { warnings } = compile(expand('«\n---\ntitle: Ponds\n---\n»\n\nText.'), { file: 'a.md' })
-    expect(warnings).toMatchObject([{ code: 'frontmatter-value' }])
+    expect(warnings).toMatchObject([{ code: 'not-hidden' }])
   })
 
   it.each(['```js\n«\nsolve()\n»\n```', '$$\n«\nx\n»\n$$', '\n    «\nText.\n\n    »'])(

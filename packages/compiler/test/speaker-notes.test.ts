@@ -129,11 +129,12 @@ describe('speaker notes in the syntax of other tools', () => {
     expect(deck.warnings).toEqual([])
   })
 
-  it('warn once in an article, where "Note:" may be public', () => {
+  it('get one notice in an article, where "Note:" may be public', () => {
     const { deck } = compileBothViews('Note: they are hot.\n\nNotes:\n\n- very hot')
     expect(getPublishedText(deck)).toContain('Note: they are hot.')
-    expect(deck.warnings.map(({ line, message }) => `${line}: ${message}`)).toEqual([
-      '7: “Note:” is public here, and on line 9. For a speaker note, use <!-- note: … -->',
+    expect(deck.warnings).toEqual([])
+    expect(deck.notices.map(({ line, message }) => `${line}: ${message}`)).toEqual([
+      '7: “Note:” is public here. For a speaker note, use <!-- note: … -->',
     ])
   })
 })
@@ -157,9 +158,10 @@ describe('deckset slides', () => {
 })
 
 it('names the lines of an included file in which "Note:" is public', () => {
-  const findText = () => 'Text.\n\nNote: they are hot.\n\nNote: very hot.\n'
+  const findText = () => 'Text.\n\nNote: say they are hot.\n\nNote: say very hot.\n'
   const { warnings } = compile('## A\n\nText.\n\n{{< include part.md >}}\n', { file: 'a.md', findText })
   expect(warnings).toMatchObject([
-    { line: 5, message: expect.stringContaining('in part.md:3, “Note:” is public here, and in part.md:5.') },
+    { line: 5, message: expect.stringContaining('in part.md:3, “Note:” is public here') },
+    { line: 5, message: expect.stringContaining('in part.md:5, “Note:” is public here') },
   ])
 })

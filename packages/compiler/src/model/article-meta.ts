@@ -7,6 +7,8 @@ export interface FrontmatterWarning {
   line: number
   message: string
   isNotice?: boolean
+  /** It was meant to hide something. */
+  mayLeak?: boolean
 }
 
 /** An article's frontmatter. Other keys are ignored. */

@@ -49,6 +49,12 @@ export function locateLine(article: Article, line: number): SourceLocation {
   return article.locateLine?.(line) ?? { file: article.file, line }
 }
 
+/** Whether `slide: public` covers a line of an article. */
+export function isAcceptedLine(article: Article, articleLine: number): boolean {
+  const { file, line } = locateLine(article, articleLine)
+  return file === article.file && article.report.acceptedLines.has(line)
+}
+
 /** A formula as written in the article. */
 export interface SourceFormula {
   /** The text between the delimiters. */

@@ -1,4 +1,5 @@
 import type { DiagnosticCode } from './diagnostic-codes.ts'
+import { isLeak } from './blocking-codes.ts'
 
 /** A warning, which `--strict` turns into a failure, or a notice, which it doesn't. */
 export interface Diagnostic {
@@ -37,6 +38,8 @@ export interface Reporter {
   readonly warnings: Diagnostic[]
   /** About valid input whose effect may surprise. They never fail `--strict`. */
   readonly notices: Diagnostic[]
+  /** The article's lines that `slide: public` covers. A leak on one of them isn't reported. */
+  readonly acceptedLines: Set<number>
   /** Pass `file` for a line of a given file, such as a drawing, rather than of the article's tree. */
   warn: (line: number, message: string, code: DiagnosticCode, file?: string) => void
   notify: Reporter['warn']
@@ -45,16 +48,19 @@ export interface Reporter {
 export function createReporter(articleFile: string): Reporter {
   const warnings: Diagnostic[] = []
   const notices: Diagnostic[] = []
+  const acceptedLines = new Set<number>()
   const seen = new Set<string>()
   const addTo =
     (list: Diagnostic[]): Reporter['warn'] =>
     (line, message, code, file = articleFile) => {
+      if (file === articleFile && acceptedLines.has(line) && isLeak({ code })) return
+
       const key = `${file}:${line} ${message}`
       if (seen.has(key)) return
       seen.add(key)
       list.push({ code, file, line, message })
     }
-  return { warnings, notices, warn: addTo(warnings), notify: addTo(notices) }
+  return { warnings, notices, acceptedLines, warn: addTo(warnings), notify: addTo(notices) }
 }
 
 /** A marker that leaves text public. The message never quotes that text. */

@@ -31,6 +31,8 @@ export interface Directive {
   skip?: true
   /** What follows, up to the next directive or heading, is left off the slides but stays in the reading view. */
   text?: true
+  /** Accepts the leak warnings of the next block. */
+  public?: true
   /** Merges the next section into the same slide. */
   together?: true
   title?: string

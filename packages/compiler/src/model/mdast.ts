@@ -65,6 +65,8 @@ export interface IncludeOrigin {
   hasSecrets: boolean
   /** The warning to report if the included lines are published. */
   leak?: string
+  /** In the included file, `slide: public` is above the block. */
+  isAccepted?: boolean
   /** The line of the include, from 0. */
   line: number
   /** The block's lines in the included file, from 1. */
@@ -145,7 +147,7 @@ declare module 'mdast' {
     figureId?: string
     /** Set on the placeholder for an image that is missing or on another site. */
     missing?: boolean
-    /** The URLs of the images that this link or local match stands for until they are downloaded. */
+    /** The URLs of the images that this link stands for until they are downloaded. */
     remoteImages?: string[]
     /** The number of the footnote that this block belongs to. It goes to the notes. */
     footnote?: number
@@ -243,8 +245,6 @@ declare module 'mdast' {
     wholeUrl?: string
     svgDrawing?: FoundDrawing
     isDownloaded?: boolean
-    /** The path of the local file that is shown in place of a remote image. */
-    localMatch?: string
     /** Name of a rendered diagram, used instead of a file. */
     drawing?: string
     /** A drawing's opening caption, and one for each click. */

@@ -1,7 +1,7 @@
 import type { DeckLayout } from '../layout/lay-out-deck.ts'
 import type { DeckContext } from '../layout/slides/create-slide.ts'
 import type { Article } from '../model/article.ts'
-import type { CompileOptions } from '../model/compile-options.ts'
+import type { CompileOptions, PublishedFile } from '../model/compile-options.ts'
 import type { Deck } from '../model/deck.ts'
 import type { Slide } from '../model/slide.ts'
 import { listSlideDrawings, reportDrawings } from '../layout/checks/report-drawings.ts'
@@ -9,7 +9,7 @@ import { listRelativeLinks, mapAnchorsToPassages, mapLinkTargets } from '../layo
 import { createAnchorResolver } from '../layout/links/route-aliases.ts'
 import { formatDuration } from '../layout/slides/running-times.ts'
 import { getSlideTimings } from '../layout/slides/timing.ts'
-import { locateLine } from '../model/article.ts'
+import { isAcceptedLine, locateLine } from '../model/article.ts'
 import { getLineRange, getStartLine } from '../model/nodes.ts'
 import { createPublicFilter, listPublicBlocks } from '../transform/public-content.ts'
 import { findOmittedText } from './find-omitted-text.ts'
@@ -57,12 +57,12 @@ export function createDeck(
   const passages = mapAnchorsToPassages(structure, filterBlocks)
 
   const { findText, illustrations } = options
-  const files = [...new Set(slides.flatMap(({ publishedFiles = [] }) => publishedFiles))]
+  const files = listPublishedFiles(slides)
   reportExposedContent(article, {
     source: original.source,
     findText,
     illustrations,
-    files,
+    files: listPublishedFiles(slides.filter(({ source }) => !isAcceptedLine(article, source.first))),
     drawings: listSlideDrawings(slides),
   })
 
@@ -89,6 +89,10 @@ export function createDeck(
     warnings: [...configWarnings, ...report.warnings],
     notices: report.notices,
   }
+}
+
+function listPublishedFiles(slides: Slide[]): PublishedFile[] {
+  return [...new Set(slides.flatMap(({ publishedFiles = [] }) => publishedFiles))]
 }
 
 /** Gives a slide of an adapted talk the lines of its own file. */

@@ -1,3 +1,4 @@
+import type { RootContent } from 'mdast'
 import type { Article } from '../model/article.ts'
 import type { CodeFile } from '../model/deck.ts'
 import type { IncludeOrigin } from '../model/mdast.ts'
@@ -7,10 +8,13 @@ import { walkTree } from '../model/tree.ts'
 import { listAnswers, listPublicBlocks } from '../transform/public-content.ts'
 
 /** Lists the includes of the public text, each with the article's line of its block. */
-export function listPublicOrigins(article: Article): IncludeOrigin[] {
+export function listPublicOrigins(
+  article: Article,
+  blocks: RootContent[] = listPublicBlocks(article),
+): IncludeOrigin[] {
   const origins: IncludeOrigin[] = []
 
-  for (const block of [...listPublicBlocks(article), ...listAnswers(article)]) {
+  for (const block of [...blocks, ...listAnswers(article)]) {
     walkTree(block, node => {
       for (const origin of node.data?.includes ?? [])
         origins.push({ ...origin, line: getStartLine(node.position ? node : block, article) })

@@ -40,7 +40,7 @@ export interface ReadContext extends SharedState {
 
 /** Passes get these from their context, because importing them would be circular. */
 export interface BodyReaders {
-  readBody: (source: string, context: ReadContext) => { tree: Root }
+  readBody: (source: string, context: ReadContext) => { tree: Root; acceptedLines: Set<number> }
   readPublicLines: (source: string, context: ReadContext) => string[]
 }
 

@@ -3,6 +3,7 @@ import type { BodyContext, BodyReaders, ReadContext, TreeContext } from './conte
 import type { PrivateIds } from './dialects/dialect.ts'
 import type { LineProblem } from './dialects/shared/collected-content.ts'
 import type { ClassifiedSource } from './privacy/classify.ts'
+import { isLeak } from '../model/blocking-codes.ts'
 import { guardInlineDirectives, replaceSentinels } from '../model/sentinel-characters.ts'
 import { getLineOffsets } from '../text/line-lookup.ts'
 import { applyCodeOptions } from './code/apply-code-options.ts'
@@ -21,6 +22,7 @@ import { assertNoLeaks } from './privacy/assert-no-leaks.ts'
 import { classifySource, restoreCommentLines } from './privacy/classify.ts'
 import { collectHiddenIds } from './privacy/collect-hidden-ids.ts'
 import { collectHiddenMacros } from './privacy/collect-hidden-macros.ts'
+import { findAcceptedLines } from './privacy/find-accepted-lines.ts'
 import { removePrivateFootnotes } from './privacy/remove-orphaned-footnotes.ts'
 import { reportSlideBackgrounds } from './report-backgrounds.ts'
 import { collectNearMisses, reportAmbiguousNotes, reportTextProblems } from './report-problems.ts'
@@ -80,6 +82,8 @@ export interface ParsedBody {
   tree: Root
   classified: ClassifiedSource
   componentProblems: LineProblem[]
+  /** The lines, from 0, that `slide: public` covers. */
+  acceptedLines: Set<number>
 }
 
 /** Separates private content, converts other tools' syntax, parses the Markdown and resolves includes. */
@@ -95,7 +99,6 @@ export function parseBody(source: string, options: ReadContext & BodyReaders, pr
   })
   collectHiddenMacros(classified.hiddenText, options.hiddenMacros)
   collectHiddenIds(classified.hiddenText, options.hiddenIds)
-  collectNearMisses(classified.nearMisses, options)
 
   const { text: publicText, warnings } = isArticle ? convertSlidevPages(classified, tool === 'slidev') : classified
   const collected = createCollectedContent(options.citations)
@@ -104,14 +107,24 @@ export function parseBody(source: string, options: ReadContext & BodyReaders, pr
   const markdown = TEXT_PASSES.reduce((text, pass) => pass(text, context), publicText)
   const text = escapePlaceholders(markdown, source)
   const tree = parseMarkdown(text)
-  reportTextProblems(warnings, context)
+
+  // An included file's warnings are all on the line of its include, so the reporter can't tell them apart.
+  const acceptedLines = findAcceptedLines(tree, source)
+  const isReported = ({ line }: { line: number }) => !acceptedLines.has(line)
+  if (isArticle) for (const line of acceptedLines) options.report.acceptedLines.add(options.bodyLine + line)
+  collectNearMisses(classified.nearMisses.filter(isReported), options)
+  reportTextProblems(
+    warnings.filter(warning => isReported(warning) || !isLeak(warning)),
+    context,
+  )
   reportSlideBackgrounds(context)
 
   const treeContext: TreeContext = { ...context, text }
   const children = TREE_PASSES.reduce((blocks, pass) => pass(blocks, treeContext), tree.children)
-  reportAmbiguousNotes(context)
+  reportAmbiguousNotes(classified.doubtful.filter(isReported), context)
 
-  return { text, tree: { ...tree, children }, classified, componentProblems: collected.componentProblems }
+  const { componentProblems } = collected
+  return { text, tree: { ...tree, children }, classified, componentProblems, acceptedLines }
 }
 
 /** Parses each note as a body of its own. */

@@ -5,12 +5,14 @@ import type { DiagnosticCode } from '../model/diagnostic-codes.ts'
 import type { BodyContext, ReadContext } from './context.ts'
 import type { LineProblem, WrittenTag } from './dialects/shared/collected-content.ts'
 import type { ClassifiedSource } from './privacy/classify.ts'
+import type { DoubtfulNote } from './speaker-notes/extract-notes.ts'
 import { LOCAL_PATH } from '../model/local-path.ts'
 import { findNodes } from '../model/tree.ts'
 import { collapseWhitespace } from '../text/collapse-whitespace.ts'
 import { toArticleLine } from './context.ts'
 import { createCodeLineTest } from './scanner/find-code.ts'
 
+const PUBLIC_NOTE = '“Note:” is public here. For a speaker note, use <!-- note: … -->'
 const CARET_NOTICE =
   'a paragraph that starts with ^ is a speaker note, as in Deckset. To publish it, write \\^ or put the ^ in backticks'
 
@@ -90,18 +92,14 @@ function findUnsupportedMarkup(source: string): LineProblem[] {
 }
 
 /** In an article, "Note:" can address readers or the speaker, and a caret can be text. */
-export function reportAmbiguousNotes(context: BodyContext): void {
-  const { classified, isDeckset, describeLine } = context
+export function reportAmbiguousNotes(notes: DoubtfulNote[], context: BodyContext): void {
+  const { classified, isDeckset } = context
 
-  const [first, ...others] = classified.doubtful
-  if (first !== undefined) {
-    const lines = others.slice(0, 3).map(line => describeLine?.(line) ?? toArticleLine(line, context))
-    const more =
-      others.length === 0
-        ? ''
-        : `, and ${describeLine ? 'in' : 'on line'} ${lines.join(', ')}${others.length > 3 ? '…' : ''}`
-    const message = `“Note:” is public here${more}. For a speaker note, use <!-- note: … -->`
-    reportProblem({ line: first, message: addOrigin(message, first, context) }, 'ambiguous-note', context)
+  // Each possible leak needs its own fix, but one notice is enough.
+  const forReaders = notes.find(({ isForSpeaker }) => !isForSpeaker)
+  for (const { line, isForSpeaker } of notes.filter(note => note.isForSpeaker || note === forReaders)) {
+    const message = addOrigin(PUBLIC_NOTE, line, context)
+    reportProblem({ line, message, isNotice: !isForSpeaker }, 'ambiguous-note', context)
   }
 
   for (const line of isDeckset ? [] : classified.doubtfulCarets) {
@@ -122,8 +120,8 @@ function addOrigin(message: string, line: number, { describeLine }: ReadContext)
 }
 
 export function reportFrontmatterValues({ meta, report }: Article): void {
-  for (const { line, message, isNotice } of meta.refused ?? [])
-    report[isNotice ? 'notify' : 'warn'](line, message, 'frontmatter-value')
+  for (const { line, message, isNotice, mayLeak } of meta.refused ?? [])
+    report[isNotice ? 'notify' : 'warn'](line, message, mayLeak ? 'not-hidden' : 'frontmatter-value')
 }
 
 /** An unclosed fence turns the rest of its container into code. */

@@ -23,6 +23,10 @@ const RE_KEY = new RegExp(`\\b(?:${KEY_FORMATS.map(({ source }) => source).join(
 /** Any other long, random value that is assigned to a name such as `api_key`. */
 const RE_ASSIGNMENT =
   /(?:api[_-]?(?:key|token|secret)|(?:secret|access)[_-]?(?:key|token)|client[_-]?secret)["']?\]?[ \t]{0,9}[:=][ \t]{0,9}["']?(?=[a-z+/]{0,200}\d)(?=[\d+/]{0,200}[a-z])[a-z\d+/]{32,}/gi
+/** The password in a URL, if it has letters and digits, isn't a tutorial's, and is for a host on the internet. */
+const RE_URL_PASSWORD =
+  /:\/\/[\w.%+-]{0,80}:(?![^@\s]{0,200}(?:pass|pwd|secret|token|test|change|123))(?=[^@\s]{0,200}\d)(?=[^@\s]{0,200}[a-z])[\w.%+!~-]{8,200}(?=@(?:[\w-]{1,63}\.){1,9}[a-z]{2})/gi
+const PATTERNS = [RE_KEY, RE_ASSIGNMENT, RE_URL_PASSWORD]
 const RE_PLACEHOLDER = /x{6}|example|your|placeholder|redacted|1234567890|abcdefgh/i
 
 export const SECRET_WARNING = 'looks like an API key, and it is public. Replace it with a placeholder'
@@ -30,8 +34,8 @@ export const SECRET_WARNING = 'looks like an API key, and it is public. Replace 
 /** Returns the offsets of the strings that are shaped like API keys, apart from obvious placeholders. */
 export function findSecrets(text: string): number[] {
   // `matchAll` copies its pattern, which takes longer than searching a short text.
-  if (text.search(RE_KEY) < 0 && text.search(RE_ASSIGNMENT) < 0) return []
-  return [...text.matchAll(RE_KEY), ...text.matchAll(RE_ASSIGNMENT)]
+  return PATTERNS.filter(pattern => text.search(pattern) >= 0)
+    .flatMap(pattern => [...text.matchAll(pattern)])
     .filter(([key]) => !RE_PLACEHOLDER.test(key))
     .map(({ index }) => index)
 }

@@ -67,11 +67,16 @@ export function reportExposedContent(article: Article, options: ExposureOptions)
   }
 
   const shown = listDrawings(checked.filter(block => !isAcceptedLine(article, getStartLine(block, article))))
-  const inBlocks = new Set(listDrawings(blocks).map(({ file }) => file))
-  const others = drawings.filter(({ file }) => !inBlocks.has(file) || file === article.file)
+  const inBlocks = new Set(listDrawings(blocks).map(getDrawingKey))
+  const others = drawings.filter(drawing => !inBlocks.has(getDrawingKey(drawing)))
   for (const { file, lineOffset = 0, leaks = [] } of new Set([...others, ...shown])) {
     for (const { line, message } of leaks) report.warn(line + lineOffset, message, 'not-hidden', file)
   }
+}
+
+/** An outline has several drawings in one file. */
+function getDrawingKey({ file, lineOffset = 0 }: FoundDrawing): string {
+  return `${file}:${lineOffset}`
 }
 
 function listDrawings(blocks: RootContent[]): FoundDrawing[] {

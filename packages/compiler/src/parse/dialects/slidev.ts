@@ -84,7 +84,7 @@ function parseEntry(line: string): { key?: string; value: string } {
 function describeIgnoredKey(key: string, line: number): Warnings[number] {
   const fix = CONTENT_KEYS.get(key)
   const message = `front matter: ${key} has no effect. ${fix ?? 'Podium lays out the page itself'}`
-  return { line, message, code: 'frontmatter-value', isNotice: fix === undefined }
+  return { line, message, code: fix === HIDE_HINT ? 'not-hidden' : 'frontmatter-value', isNotice: fix === undefined }
 }
 
 /** Rewrites front matter in `lines` as a rule, followed by the page's directives and image. */

@@ -10,6 +10,7 @@ import { KEY_SENTENCE } from '../../model/sentinel-characters.ts'
 import { rewriteTree } from '../../model/tree.ts'
 import { escapePlaceholders } from '../markdown/escape-placeholders.ts'
 import { parseMarkdown } from '../markdown/parse.ts'
+import { isAcceptedInInclude } from '../privacy/source-block.ts'
 import { splitAtSkip } from '../privacy/split-at-skip.ts'
 import { resolveReferences } from '../resolve-references.ts'
 import { getSpan } from '../scanner/spans.ts'
@@ -29,6 +30,8 @@ interface Extraction {
   isIncludedInNote: boolean
   /** A credit in a note is as private as the note. */
   noteDepth: number
+  /** The current block comes from an included file, where `slide: public` is above it. */
+  isAccepted?: boolean
 }
 
 const INLINE_PARENTS = new Set<string | undefined>(['paragraph', 'heading', 'tableCell'])
@@ -45,9 +48,11 @@ export function createSourceBlocks(body: BodyTree): SourceBlock[] {
     if (isBetween && isSlideBreak(block, body))
       found.directives.push({ break: true, config: {}, line: getStartLine(block, body), offset: getSpan(block).start })
 
+    state.isAccepted = isAcceptedInInclude(block)
     return {
       nodes: extractFromBlock(block, state),
       position: block.position,
+      isAccepted: state.isAccepted,
       includePath: (block.data?.includes ?? []).map(({ line }) => `${line}/`).join(''),
       directives: found.directives.splice(0),
       slideDirectives: found.slideDirectives.splice(0),
@@ -119,14 +124,19 @@ function addDirective(
   { start, source }: HtmlComment,
   node: Html,
   isBlock: boolean,
-  { body, found, noteDepth }: Extraction,
+  { body, found, noteDepth, isAccepted }: Extraction,
 ): Directive {
   const line = getStartLine(node, body) + node.value.slice(0, start).split('\n').length - 1
   const offset = getSpan(node).start + start
 
   // The line breaks before `slide:` stay, because a scene's input has line numbers.
-  const { directive, problems } = parseDirective(source.slice('<!--'.length, -'-->'.length).replace('slide:', ''))
-  for (const problem of problems) body.report.warn(line, `slide: ${problem}`, 'invalid-directive')
+  const options = source.slice('<!--'.length, -'-->'.length).replace('slide:', '')
+  const { directive, problems, mayLeak } = parseDirective(options)
+  for (const problem of mayLeak && isAccepted ? [] : problems)
+    body.report.warn(line, `slide: ${problem}`, mayLeak ? 'not-hidden' : 'invalid-directive')
+
+  // `findAcceptedLines` has read it, and it must not change the layout.
+  if (options.trim().toLowerCase() === 'public') return directive
   if (noteDepth > 0) delete directive.config.credit
 
   if (directive.nthSlide) {

@@ -1,11 +1,14 @@
 import type { Directive } from '../../model/directive.ts'
 import { closestMatch } from 'leven'
+import { resemblesPrivacyMarker } from '../privacy/resembles-privacy-marker.ts'
 import { DIRECTIVES } from './definitions.ts'
 
 /** Each problem includes a suggested fix. */
 export interface ParsedDirective {
   directive: Directive
   problems: string[]
+  /** A problem leaves text public that the comment was probably meant to keep private. */
+  mayLeak: boolean
   /** Set if the comment is meant to keep text private, and can't be relied on for that. */
   error?: string
 }
@@ -21,6 +24,7 @@ const RE_REST = /[^\s,][^\n,]*/
 const RE_RANGE_END = /^hide\s+end$/i
 /** The nested items of `captions` are private too. */
 const RE_PRIVACY_DIRECTIVE = /(?<![a-z])(?:hide|skip)(?![a-z])|[,\n]\s*captions\b/i
+const RE_FINAL_MARKER = /[,\n]\s*(hide|skip)$/
 const HIDDEN_SLIDE =
   '"this" can\'t be used with hide. Remove this comment, and put the text between <!-- slide: hide start --> and <!-- slide: hide end -->'
 
@@ -33,6 +37,7 @@ export function parseDirective(text: string): ParsedDirective {
   const problems: string[] = []
   const names = new Set<string>()
   let error: string | undefined
+  let mayLeak = false
   let rest = text.trim()
   if (RE_RANGE_END.test(rest)) directive.isRangeEnd = true
   if (rest === '') problems.push(`missing directive. Valid directives: ${DIRECTIVE_NAMES.join(', ')}`)
@@ -44,6 +49,7 @@ export function parseDirective(text: string): ParsedDirective {
       const problem = describeUnknownDirective(match?.[1] ?? RE_REST.exec(rest)?.[0] ?? rest)
       problems.push(problem)
       if (names.has('hide') || names.has('skip') || RE_PRIVACY_DIRECTIVE.test(rest)) error = problem
+      mayLeak = rest.split(/[,\n]/).some(resemblesPrivacyMarker)
       break
     }
     names.add(name)
@@ -63,7 +69,13 @@ export function parseDirective(text: string): ParsedDirective {
     problems.push('input needs a scene. Add scene NAME before it')
   if (names.has('this') && names.has('hide')) error = HIDDEN_SLIDE
 
-  return { directive, problems, error }
+  // A text value, such as a title, takes the rest of the comment.
+  const [, finalMarker] = RE_FINAL_MARKER.exec(text.trim()) ?? []
+  const isSwallowed = finalMarker !== undefined && !names.has(finalMarker)
+  if (isSwallowed && !error) problems.push(`${finalMarker} is read as part of the value before it. Put it first`)
+  mayLeak ||= isSwallowed || (names.has('skip') && !directive.skip)
+
+  return { directive, problems, mayLeak, error }
 }
 
 function describeUnknownDirective(name: string): string {

@@ -46,7 +46,7 @@ export function splitFrontMatter(source: string, file: string): SplitArticle {
   const meta = readMeta(parsed.data, { fence, file })
   meta.refused?.unshift(...parsed.quoted.map(line => ({ line, message: UNQUOTED_WARNING })))
   if (findRangeMarkers(lines.slice(0, fence.bodyLine - 1).join('\n')).ranges.some(({ unclosed }) => unclosed))
-    meta.refused?.push({ line: fence.firstLine, message: CROSSING_RANGE_WARNING })
+    meta.refused?.push({ line: fence.firstLine, message: CROSSING_RANGE_WARNING, mayLeak: true })
 
   return { meta, raw: fence.raw, data: parsed.data, ...extractBody(lines, fence) }
 }

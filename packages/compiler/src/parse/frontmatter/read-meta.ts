@@ -136,7 +136,7 @@ function readToolSettings(fields: FrontmatterFields): Partial<ArticleMeta> {
   // With `extends:`, `hide:` is Podium's key instead of Slidev's.
   const refused = ignored
     .filter(({ key }) => key !== 'hide' || !readAdaptation(fields).extends)
-    .map(({ key, reason }) => createWarning(fields, key, `has no effect. ${reason}`))
+    .map(({ key, reason, mayLeak }) => ({ ...createWarning(fields, key, `has no effect. ${reason}`), mayLeak }))
 
   const settings: Partial<ArticleMeta> = { refused }
   if (tool) settings.tool = tool

@@ -7,7 +7,7 @@ export interface DeckSettings {
   /** Settings that are passed on to Slidev. */
   headmatter: { [key: string]: Json }
   /** Keys that have no effect, each with the reason or a fix. */
-  ignored: { key: string; reason: string }[]
+  ignored: { key: string; reason: string; mayLeak?: boolean }[]
 }
 
 interface SupportedKey {
@@ -102,6 +102,8 @@ export function readDeckSettings(data: Record<string, unknown>): DeckSettings {
       settings.ignored.push({
         key,
         reason: REASONS[key] ?? "Podium doesn't support this setting, so you can remove it",
+        // A list is for a site generator. `reportIgnoredHide` checks whether it names a section.
+        mayLeak: REASONS[key] === HIDE_HINT && typeof value !== 'object' && value !== false,
       })
     }
   }

@@ -66,20 +66,23 @@ function includeBlocks(inclusion: Include, { position }: Nodes, context: Include
   // The lines of `markdown` and of the file count from 1.
   const addedLines = markdown.slice(0, markdown.indexOf(content)).split('\n').length - 1
   const toFileLine = (line: number) => (lines[Math.min(line - addedLines, lines.length) - 1]?.line ?? 0) + 1
-  const place = (node: RootContent, first: number, last: number): RootContent => {
+  const place = (node: RootContent, first: number, last: number, isAccepted?: boolean): RootContent => {
     const range = { first: toFileLine(first), last: toFileLine(last) }
-    return markIncluded(setPosition([node], position)[0]!, [{ ...origin, range, isCode: !isMarkdown }])
+    return markIncluded(setPosition([node], position)[0]!, [{ ...origin, range, isCode: !isMarkdown, isAccepted }])
   }
   if (!isMarkdown) return [place(createCode(inclusion, file), 1, lines.length)]
 
   const included = splitFrontMatter(markdown, context.file)
-  const { tree } = context.readBody(included.body, {
+  const { tree, acceptedLines } = context.readBody(included.body, {
     ...context,
     depth: context.depth + 1,
     bodyLine: toArticleLine(inclusion.line, context),
     describeLine: line => `${address}:${toFileLine(line + included.bodyLine)}`,
   })
-  return tree.children.map(block => place(block, getStartLine(block, included), getEndLine(block, included)))
+  return tree.children.map(block => {
+    const first = getStartLine(block, included)
+    return place(block, first, getEndLine(block, included), acceptedLines.has(first - included.bodyLine))
+  })
 }
 
 function createCode({ address, lang, syntax, numbering = [] }: Include, { lines, options = [] }: FileLines): Code {
@@ -176,7 +179,7 @@ function loadLines(inclusion: Include, context: IncludeContext, isInline = false
   const { source, lines, isPart } = file
   const isPartOfMarkdown = isPart && RE_MARKDOWN.test(address)
   // Alone, a top heading would count as the title, whose `slide: hide` doesn't reach the sections below it.
-  const whole = inclusion.fragment ? `${source}\n\n# End` : source
+  const whole = `${source}\n\n# End`
   const readLines = (markdown: string) => context.readCachedLines(markdown, inclusion)
   const exposed = new Set(isPartOfMarkdown ? findExposedLines(whole, lines, readLines) : [])
   if (exposed.size > 0) {

@@ -10,6 +10,7 @@ const RE_RIGHT_NOUN = /^ (?:operator|sign)\b/i
 const RE_LEFT_WORD = /\p{L} ?$/u
 const RE_RIGHT_NUMBER = /^ ?\d/
 const RE_LEFT_SPACE = /(?:^|\s)$/
+const RE_LEFT_SENTENCE = /(?:[.!?:] |\n)$/
 const RE_RIGHT_LETTER = /^\p{L}/u
 const RE_LEFT_TEXT = /\S ?$/
 const RE_RIGHT_TEXT = /^ ?\S/
@@ -33,10 +34,10 @@ export function checkComments(text: string, comments: Comments): SourceWarning[]
     })),
     ...comments.hidden
       .filter(span => isOperatorPair(text, span))
-      .map(({ start }): SourceWarning => ({
+      .map(({ start, end }): SourceWarning => ({
         offset: start,
         message: 'the text between %% and %% is a comment, so it is hidden. If %% is an operator, put it in backticks',
-        code: 'ambiguous-comment',
+        code: takesCommentOpening(text, end, comments.hidden) ? 'not-hidden' : 'ambiguous-comment',
       })),
   ]
 }
@@ -67,6 +68,14 @@ function isOperatorPair(text: string, { start, end, unclosed }: HiddenSpan): boo
   // A comment of several paragraphs rarely starts and ends in the middle of a sentence.
   const areInSentences = markers.every(({ left, right }) => RE_LEFT_TEXT.test(left) && RE_RIGHT_TEXT.test(right))
   return areInSentences && RE_PARAGRAPH_BREAK.test(text.slice(start, end))
+}
+
+/** Whether an operator was paired with the start of a real comment, whose end is then left over in the paragraph. */
+function takesCommentOpening(text: string, end: number, hidden: HiddenSpan[]): boolean {
+  const next = text.indexOf(MARKER, end)
+  if (next < 0 || RE_PARAGRAPH_BREAK.test(text.slice(end, next))) return false
+
+  return !hidden.some(({ start }) => start === next) && RE_LEFT_SENTENCE.test(readSides(text, end - MARKER.length).left)
 }
 
 function readSides(text: string, start: number): Sides {

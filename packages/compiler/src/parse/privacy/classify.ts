@@ -14,6 +14,7 @@ import { removeHiddenLines } from './hidden-lines-in-other-formats.ts'
 import { removeHiddenRanges } from './hidden-ranges.ts'
 import { removeHiddenSpans } from './hidden-spans.ts'
 import { repairComments } from './repair-comments.ts'
+import { unlinkHiddenDefinitions } from './unlink-hidden-definitions.ts'
 
 export interface ClassifiedSource extends Findings {
   /** The public text. */
@@ -35,6 +36,7 @@ const PRIVACY_PASSES: PrivacyPass[] = [
   // A range marker inside a comment or a hidden element has no effect.
   removeHiddenSpans,
   removeHiddenRanges,
+  unlinkHiddenDefinitions,
   // Last, so that no hidden text ends up in a note.
   separateSpeakerNotes,
 ]

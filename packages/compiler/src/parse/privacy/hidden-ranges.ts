@@ -1,17 +1,15 @@
 /** Removes the text between `slide: hide start` and `slide: hide end`. Line numbers are preserved. */
-import type { Root } from 'mdast'
 import type { Span } from '../scanner/spans.ts'
 import type { PrivacyContext, SourceWarning } from './context.ts'
 import { LINE_JOINER } from '../../model/sentinel-characters.ts'
 import { createLineLookup } from '../../text/line-lookup.ts'
 import { parseCached } from '../markdown/parse.ts'
-import { getSpan, MASK, maskSpans, mergeSpans, RE_BLANK_LINE, readSpan } from '../scanner/spans.ts'
+import { MASK, maskSpans, mergeSpans, RE_BLANK_LINE, readSpan } from '../scanner/spans.ts'
 import { checkPartialRanges, checkRanges } from './check-ranges.ts'
 import { addWarnings } from './context.ts'
 import { findDependentNotes } from './dependent-notes.ts'
 import { findDependentSections } from './dependent-sections.ts'
 import { findRangeMarkers, RANGE_END, RANGE_START } from './range-markers.ts'
-import { findDefinitions } from './remove-orphaned-footnotes.ts'
 import { removeSpans } from './remove-spans.ts'
 import { repairComments } from './repair-comments.ts'
 
@@ -19,8 +17,6 @@ const RE_LETTER = /\p{L}/u
 const RE_EMPTY_LINE = /^[ \t>]*$/
 /** The row below a table's header, such as `| --- | :-: |`. Captures its indentation and blockquote markers. */
 const RE_DELIMITER_ROW = /^(?=.*\|)(?=.*-)([ \t>]*)[|:-][ \t|:-]*$/
-/** Any text in brackets may be the label of a link or a footnote. */
-const RE_LABEL = /\[([^[\]]+)\]/g
 
 interface RemovedRanges {
   text: string
@@ -65,7 +61,6 @@ function cutRanges(text: string): RemovedRanges {
   const cuts = spans.flatMap(span => splitAfterFirstLine(text, span))
   const lines = removeSpans(text, cuts).split('\n')
   bridgeTables(lines, text, spans)
-  restoreDefinitions(lines, text, tree, spans)
 
   const warnings = checkRanges(markers, dependents)
   return {
@@ -115,38 +110,4 @@ function bridgeTables(lines: string[], text: string, spans: Span[]): void {
     else rowPrefix = RE_DELIMITER_ROW.exec(line)?.[1]
     gap = []
   }
-}
-
-/** Puts back the link and footnote definitions that the remaining text uses. */
-function restoreDefinitions(lines: string[], text: string, tree: Root, spans: Span[]): void {
-  const lineAt = createLineLookup(text)
-  const definitions = indexDefinitions(text, tree)
-  const isRemoved = ({ start, end }: Span) => spans.some(span => span.start < start && end <= span.end)
-
-  // The loop also visits the labels that it adds, because one footnote can refer to another.
-  const used = new Set(findLabels(lines.join('\n')))
-  for (const label of used) {
-    const definition = definitions.get(label)
-    if (!definition || !isRemoved(definition)) continue
-
-    // A range inside the definition stays hidden.
-    const source = cutRanges(readSpan(text, definition)).text
-    const restored = source.split('\n')
-    lines.splice(lineAt(definition.start), restored.length, ...restored)
-    for (const nested of findLabels(source)) used.add(nested)
-  }
-}
-
-/** Maps each label to its first definition, which is the one that Markdown uses. */
-function indexDefinitions(text: string, tree: Root): Map<string, Span> {
-  const definitions = new Map<string, Span>()
-  for (const span of findDefinitions(tree.children).map(getSpan)) {
-    const [label = ''] = findLabels(readSpan(text, span))
-    if (!definitions.has(label)) definitions.set(label, span)
-  }
-  return definitions
-}
-
-function findLabels(text: string): string[] {
-  return Array.from(text.matchAll(RE_LABEL), ([, label = '']) => label.trim().replace(/\s+/g, ' ').toLowerCase())
 }

@@ -7,12 +7,18 @@ import { toPlainText } from '../../model/nodes.ts'
 import { getHeadingDepth, isIncludedBy, touchesNextBlock } from './source-block.ts'
 
 const MAX_DEPTH = 6
+const BELOW_TITLE =
+  'slide: hide below the title hides only the introduction, so the sections are public. ' +
+  'Put the text between <!-- slide: hide start --> and <!-- slide: hide end -->, or keep the file out of a course with draft: true'
+const NO_HEADING = 'slide: hide has no heading above it: move it below the heading to hide'
 
 /** `heading` and `end`, which is exclusive, are indexes of blocks. */
 interface BlockSection {
   heading: number
   depth: number
   end: number
+  /** The heading is the article's title, so the section is only its introduction. */
+  isTitle: boolean
 }
 
 export function findHiddenBlocks(blocks: SourceBlock[], report: Reporter): Set<SourceBlock> {
@@ -20,6 +26,7 @@ export function findHiddenBlocks(blocks: SourceBlock[], report: Reporter): Set<S
   const hasIncludes = blocks.some(({ includePath }) => includePath)
   const hidden = new Set<SourceBlock>()
   let hiddenUntil = 0
+  let titleLine: number | undefined
 
   for (const [index, block] of blocks.entries()) {
     const directive = findHideDirective(block)
@@ -27,12 +34,11 @@ export function findHiddenBlocks(blocks: SourceBlock[], report: Reporter): Set<S
 
     const section = findSection(depths, index)
     if (!section) {
-      const message = 'slide: hide has no heading above it: move it below the heading to hide'
-      report.warn(directive.line, message, 'directive-not-applied')
+      report.warn(directive.line, NO_HEADING, 'not-hidden')
       continue
     }
 
-    const { heading, end } = hasIncludes ? extendToOwnSection(section, blocks, index) : section
+    const { heading, end, isTitle } = hasIncludes ? extendToOwnSection(section, blocks, index) : section
     for (const other of blocks.slice(heading, end)) hidden.add(other)
     hiddenUntil = section.end
 
@@ -41,9 +47,14 @@ export function findHiddenBlocks(blocks: SourceBlock[], report: Reporter): Set<S
       const title = toPlainText(blocks[section.heading]!.nodes)
       const problem = `slide: hide is above a heading, so it hides the previous section, “${title}”`
       report.warn(directive.line, `${problem}: move it directly below the heading to hide`, 'ambiguous-hide')
+    } else if (isTitle && !directive.isRangeEnd) {
+      titleLine = directive.line
     }
     reportHiddenSubsections(blocks.slice(index + 1, end), directive.line, report)
   }
+
+  const hasPublicSection = blocks.some((block, index) => depths[index]! > 0 && !hidden.has(block))
+  if (titleLine !== undefined && hasPublicSection) report.warn(titleLine, BELOW_TITLE, 'not-hidden')
   return hidden
 }
 
@@ -74,7 +85,7 @@ export function findSection(depths: number[], index: number): BlockSection | und
   const isInside = (other: number | undefined) => other !== undefined && (other === 0 || other > depth)
   let end = heading + 1
   while (isInside(depths[end])) end++
-  return { heading, depth, end }
+  return { heading, depth, end, isTitle }
 }
 
 function findHideDirective({ directives }: SourceBlock): PositionedDirective | undefined {

@@ -11,8 +11,8 @@ const RE_HIDDEN_STYLE = /(?<![\w-])(?:display\s*:\s*["']?none|visibility\s*:\s*[
 const HIDDEN_CLASSES = ['hidden', 'd-none', 'is-hidden']
 /** Tailwind and Bootstrap classes that show an element again on larger screens. */
 const RE_RESPONSIVE_CLASS = /^(?:(?:sm|md|lg|\d?xl):|d-(?:sm|md|lg|x+l)-)(?:block|inline|flex|grid|table)/
-/** The Quarto formats that Podium's outputs count as. */
-const RE_OWN_FORMAT = /\b(?:html|revealjs)/
+/** The Quarto formats that Podium's outputs count as. For Quarto, `latex` and `beamer` are names of `pdf`. */
+const RE_OWN_FORMAT = /\b(?:html|revealjs|pdf|latex|beamer|pptx|powerpoint)/i
 
 /** Whether HTML, JSX, Pandoc or kramdown attributes hide the content that they belong to. */
 export function hasHidingAttribute(source: string): boolean {
@@ -20,9 +20,9 @@ export function hasHidingAttribute(source: string): boolean {
   const values = parseAttributes(source)
   const classes = listClasses(values)
 
-  if (classes.includes('content-hidden')) return appliesToOwnFormat(values)
-  // Podium has no profiles or metadata to evaluate these conditions with.
-  if (classes.includes('content-visible')) return values.has('when-profile') || values.has('when-meta')
+  // All outputs have the same text, so what is hidden in one is hidden in all.
+  if (classes.includes('content-hidden')) return !isForOtherFormat(values)
+  if (classes.includes('content-visible') && isWithheld(values)) return true
 
   // JSX writes `hidden={false}` for a visible element.
   if (values.has('hidden') && values.get('hidden') !== '{false}') return true
@@ -49,10 +49,15 @@ function listClasses(values: Map<string, string>): string[] {
   return [...shorthands, ...classList.split(/\s+/)]
 }
 
-/** Evaluates Quarto's `when-format` and `unless-format`. */
-function appliesToOwnFormat(values: Map<string, string>): boolean {
-  if (RE_OWN_FORMAT.test(values.get('unless-format') ?? '')) return false
-
+function isForOtherFormat(values: Map<string, string>): boolean {
   const format = values.get('when-format')
-  return format === undefined || RE_OWN_FORMAT.test(format)
+  return format !== undefined && !RE_OWN_FORMAT.test(format)
+}
+
+/** Evaluates the conditions of Quarto's `.content-visible`. */
+function isWithheld(values: Map<string, string>): boolean {
+  // Podium has no profiles or metadata to evaluate these conditions with.
+  if (values.has('when-profile') || values.has('when-meta')) return true
+
+  return isForOtherFormat(values) || RE_OWN_FORMAT.test(values.get('unless-format') ?? '')
 }

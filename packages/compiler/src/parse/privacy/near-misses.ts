@@ -10,6 +10,7 @@ import { buildWordPattern } from '../../text/word-lists/word-pattern.ts'
 import { readSpan } from '../scanner/spans.ts'
 import { findMarkers, isHidingDirective } from './find-markers.ts'
 import { hasHidingAttribute } from './hiding-attributes.ts'
+import { isMarkerName } from './resembles-privacy-marker.ts'
 import { isBlankBlock } from './source-block.ts'
 
 const HIDING = buildWordPattern(hidingWords)
@@ -26,8 +27,8 @@ const RE_SOLUTION_COMMENT =
   /^(?:begin|start)[ :_-]+(?:solution|answer)s?$|^(?:solution|answer)s?[ :_-]+(?:begin|start)$/iu
 /** A misspelt range marker. After a lowercase `slide:`, the directive's parser reports it. */
 const RE_RANGE_COMMENT = /^sl\w{2,4}\W+(?:hid(?:e|den)[\W_]*(?:start|begin)|(?:start|begin)[\W_]*hide)\b/i
-/** A word, a separator and a directive that hides. */
-const RE_HIDING_AFTER_WORD = /^(\p{L}+)\s*[:;=,.]\s*(?:this\W+)?(?:hide|skip)(?:\W+(?:start|only))?$/iu
+/** `slide: hide` with any words in place of those two, of which the first is optional. */
+const RE_DIRECTIVE_SHAPE = /^(?:(\p{L}+)[\s:;=,.]+(?:this\W+)?)??(\p{L}+)(?:\W+(?:start|begin|only))?$/iu
 const MAX_PREFIX_TYPOS = 2
 /** `<!-- note: -->` is an empty speaker note, and the parser of directives reports its own problems. */
 const RE_NOTE_OR_DIRECTIVE = /^<!--\s*(?:note|slide):/
@@ -37,7 +38,8 @@ const RE_COMMENT_KEYWORD = /^comment\P{L}+/u
 const MAX_MARKER_LENGTH = 80
 const HIDING_FIX = 'To hide a section, put <!-- slide: hide --> below its heading'
 
-const CLASS_NAME = '(?:hide|private|secret|confidential|invisible|instructor|teacher)(?:-only|-notes?)?'
+const NEARLY_HIDDEN = '(?:content-)?(?:hide|hiden|hidde|hiddne|hiddden)'
+const CLASS_NAME = `(?:${NEARLY_HIDDEN}|private|secret|confidential|invisible|instructor|teacher)(?:-only|-notes?)?`
 const PRIVATE_DIV = String.raw`^[ \t>]*:{3,}[ \t]*(?:\{[ \t]*\.?)?${CLASS_NAME}(?![\w-])`
 const PRIVATE_HTML_CLASS = String.raw`<[a-z]+\s[^<>]{0,200}?\bclass=["'](?:[\w -]{0,200} )?${CLASS_NAME}[ "']`
 const PRIVATE_ATTRIBUTE = String.raw`\{:?[ \t]*\.${CLASS_NAME}[ \t]*\}`
@@ -52,6 +54,9 @@ const RE_PRIVATE_CALLOUT = new RegExp(String.raw`${CALLOUT}(?!secret\b)(?:${CLAS
 const RE_MISTYPED_COMMENT = /<(?:!-|--|[ \t]+!--|![ \t]+--|![–—])[ \t][^<>\n]{1,500}[ \t][-–—]{1,2}>/g
 /** Of LaTeX's `exam` class. */
 const RE_LATEX_SOLUTION = /^[ \t>]*\\begin\{solution(?:or\w+|box)?\}|\\ifprintanswers\b/gm
+const RE_ORG_TAG = /^#+ .*:noexport:/gim
+const RE_ASCIIDOC_COMMENT = /^\/{4}\n(?:.*\n){1,200}?\/{4}$/gm
+const OTHER_FORMAT = 'this marker works only in a file of its own format, so its text is public. Use <!-- … -->'
 
 /** Searched outside code and comments. */
 const MARKUP: [pattern: RegExp, message: string][] = [
@@ -64,6 +69,8 @@ const MARKUP: [pattern: RegExp, message: string][] = [
     RE_PRIVATE_CALLOUT,
     'this callout hides nothing, so its text is public. To make it speaker notes, start it with "Speaker notes:"',
   ],
+  [RE_ORG_TAG, OTHER_FORMAT],
+  [RE_ASCIIDOC_COMMENT, OTHER_FORMAT],
   [RE_LATEX_SOLUTION, 'this LaTeX solution is public. To hide it, use \\begin{comment} … \\end{comment}'],
 ]
 
@@ -131,10 +138,10 @@ function describeComment(comment: string): string | undefined {
 function looksLikeMarker(words: string): boolean {
   if ([RE_RANGE_COMMENT, RE_HIDING_COMMENT, RE_SOLUTION_COMMENT].some(pattern => pattern.test(words))) return true
 
-  // `silde: hide` or `slide; skip`.
-  const [, prefix] = RE_HIDING_AFTER_WORD.exec(words) ?? []
-  if (prefix === undefined || isHidingDirective(words)) return false
-  return leven(prefix.toLowerCase(), 'slide') <= MAX_PREFIX_TYPOS
+  // `silde: hide`, `slide; skip`, `Slide hdie` or `hdie`.
+  const [, prefix = 'slide', name] = RE_DIRECTIVE_SHAPE.exec(words) ?? []
+  if (name === undefined || isHidingDirective(words)) return false
+  return isMarkerName(name) && leven(prefix.toLowerCase(), 'slide') <= MAX_PREFIX_TYPOS
 }
 
 /** Finds the lines that have a directive in the comment syntax of another language. */

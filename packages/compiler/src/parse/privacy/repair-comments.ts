@@ -16,7 +16,7 @@ const RE_LOOSE_DIRECTIVE = new RegExp(
 )
 /** `this` is a directive here, so the comment must reach the parser, which rejects it. */
 const RE_HIDE_THIS = /slide:\s*hide this/
-const RE_LOOSE_RANGE_MARKER = /<!-{2,}\s*slides?\s*(?::\s*)?hide\s+(start|end)\.?\s*-{2,}>/gi
+const RE_LOOSE_RANGE_MARKER = /<!-{2,}\s*slides?\s*(?::\s*)?hide\s+(?:start|begin|(end))\.?\s*-{2,}>/gi
 /** A note's text, up to the last `-->` that ends a line before the next comment or blank line. */
 const RE_NOTE_TEXT = /(?<=<!--\s{0,9}note:)(?:(?!<!--|\n\s*\n)[\s\S]){0,2000}(?=-->[ \t]*$)/gm
 const RE_FINAL_ARROW = /-->[ \t]*\n/
@@ -67,8 +67,8 @@ function findLooseDirectives(text: string): TextEdit[] {
 }
 
 function findLooseRangeMarkers(text: string): TextEdit[] {
-  return [...text.matchAll(RE_LOOSE_RANGE_MARKER)].flatMap(({ 0: comment, 1: side = '', index: start }) =>
-    respellComment(comment, start, `<!-- slide: hide ${side.toLowerCase()} -->`),
+  return [...text.matchAll(RE_LOOSE_RANGE_MARKER)].flatMap(({ 0: comment, 1: end, index: start }) =>
+    respellComment(comment, start, `<!-- slide: hide ${end ? 'end' : 'start'} -->`),
   )
 }
 
@@ -142,5 +142,6 @@ function areWholeRanges(comments: Span[], text: string): boolean {
 
 function getRangeSide(text: string, comment: Span): string | undefined {
   const [match] = readSpan(text, comment).matchAll(RE_LOOSE_RANGE_MARKER)
-  return match?.[1]
+  if (!match) return undefined
+  return match[1] ? 'end' : 'start'
 }

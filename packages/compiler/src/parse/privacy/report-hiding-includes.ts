@@ -36,7 +36,7 @@ function listOwnBlocks({ owner, blocks }: DirectiveScope): SourceBlock[] {
 }
 
 function hasPublicContent({ nodes }: SourceBlock): boolean {
-  // Public text can still use a hidden definition.
+  // A reference to a hidden definition has its own warning.
   const content = nodes.filter(({ type }) => type !== 'definition' && type !== 'footnoteDefinition')
   return content.some(node => !isBlank(node) && !node.data?.private)
 }

@@ -12,7 +12,7 @@ export function reportMisplacedDirectives(blocks: SourceBlock[], report: Reporte
 
   for (const [index, block] of blocks.entries()) {
     const skip = block.directives.find(directive => directive.skip)
-    if (!skip || block.speakerNotes.length > 0) continue
+    if (!skip || block.speakerNotes.length > 0 || block.isAccepted) continue
 
     const next = nextBlocks[index]
     if (!reachesText(block, next)) report.warn(skip.line, next ? SKIP_ABOVE_HEADING : SKIP_AT_END, 'not-hidden')

@@ -14,6 +14,8 @@ export interface SourceBlock {
   position?: RootContent['position']
   /** Identifies the chain of includes that it comes from. Empty in the article itself. */
   includePath?: string
+  /** In the included file that it comes from, `slide: public` is above it. */
+  isAccepted?: boolean
   /** Its source has a `slide: credit` for skipped content, which its directives no longer have. */
   hasPrivateCredit?: boolean
   directives: PositionedDirective[]
@@ -33,6 +35,11 @@ export function getHeadingDepth({ nodes: [node] }: Pick<SourceBlock, 'nodes'>): 
 /** Whether a block comes from a file that the file of another block includes. */
 export function isIncludedBy({ includePath = '' }: SourceBlock, { includePath: parent = '' }: SourceBlock): boolean {
   return includePath !== parent && includePath.startsWith(parent)
+}
+
+/** Whether a block comes from an included file that has `slide: public` above it. */
+export function isAcceptedInInclude({ data }: Nodes): boolean {
+  return data?.includes?.some(({ isAccepted }) => isAccepted) ?? false
 }
 
 /** Whether no blank line is between two blocks. */

@@ -4,6 +4,7 @@ import type { Article } from '../../model/article.ts'
 import type { SourceBlock } from './source-block.ts'
 import { SKIP, visit } from 'unist-util-visit'
 import { getHeadingId } from '../../model/headings.ts'
+import { getStartLine } from '../../model/nodes.ts'
 import { findNodes, hasNode, isParent, rewriteTree } from '../../model/tree.ts'
 import { findFootnoteReferences } from '../resolve-references.ts'
 import { findHiddenBlocks, listHideScopes } from './hidden-sections.ts'
@@ -12,6 +13,7 @@ import { findDefinitions, removeOrphanedFootnotes } from './remove-orphaned-foot
 import { reportHidingIncludes } from './report-hiding-includes.ts'
 import { reportMisplacedDirectives } from './report-misplaced-directives.ts'
 import { flagSkippedBlocks, listSkipScopes } from './skipped-blocks.ts'
+import { HIDDEN_DEFINITION } from './unlink-hidden-definitions.ts'
 
 /** Removes hidden sections, and flags the blocks that are only for the presenter as `private`. */
 export function applyVisibility(
@@ -32,9 +34,10 @@ export function applyVisibility(
 
   const removed = [...hidden].flatMap(({ nodes }) => nodes)
   const nodes = visible.flatMap(({ nodes }) => nodes).flatMap(hoistPrivateCode)
+  const used = removeOrphanedFootnotes(nodes, removed.flatMap(findFootnoteReferences))
 
   return {
-    nodes: removeOrphanedFootnotes(nodes, listFootnoteLabels(removed)),
+    nodes: unlinkRemovedDefinitions(used, removed, article),
     directives: visible.flatMap(({ directives }) => directives),
     slideDirectives: visible.flatMap(({ slideDirectives }) => slideDirectives),
     speakerNotes: visible.flatMap(({ speakerNotes }) => speakerNotes),
@@ -43,29 +46,31 @@ export function applyVisibility(
   }
 }
 
-/** Keeps only definitions, which are often at the end of the file: a hidden last section can have those of public text. */
 function emptyHiddenBlocks(blocks: SourceBlock[], hidden: Set<SourceBlock>): SourceBlock[] {
-  if (hidden.size === 0) return blocks
-  const publicLabels = new Set(blocks.filter(block => !hidden.has(block)).flatMap(findLinkLabels))
+  return blocks.map(block =>
+    hidden.has(block) ? { nodes: [], directives: [], slideDirectives: [], speakerNotes: [] } : block,
+  )
+}
 
-  return blocks.map(block => {
-    if (!hidden.has(block)) return block
+/** Reports the references that only `removed` defines, and removes those to footnotes. A link keeps its text. */
+function unlinkRemovedDefinitions(nodes: RootContent[], removed: RootContent[], article: Article): RootContent[] {
+  const hidden = new Set(findDefinitions(removed).map(getLabel))
+  if (hidden.size === 0) return nodes
+  for (const definition of findDefinitions(nodes)) hidden.delete(getLabel(definition))
 
-    // `removeOrphanedFootnotes` decides which footnotes stay.
-    const definitions = findDefinitions(block.nodes)
-    const nodes = definitions.filter(node => node.type === 'footnoteDefinition' || publicLabels.has(node.identifier))
-    return { nodes, directives: [], slideDirectives: [], speakerNotes: [] }
+  return rewriteTree(nodes, {
+    enter(node) {
+      if (!('identifier' in node) || !hidden.has(getLabel(node))) return undefined
+
+      article.report.warn(getStartLine(node, article), HIDDEN_DEFINITION, 'private-reference')
+      return node.type === 'footnoteReference' ? [] : undefined
+    },
   })
 }
 
-function findLinkLabels({ nodes }: SourceBlock): string[] {
-  return [...findNodes(nodes, 'linkReference'), ...findNodes(nodes, 'imageReference')].map(node => node.identifier)
-}
-
-/** Lists the footnotes that the nodes refer to or define. */
-function listFootnoteLabels(nodes: RootContent[]): string[] {
-  const footnotes = findDefinitions(nodes).filter(({ type }) => type === 'footnoteDefinition')
-  return [...nodes.flatMap(findFootnoteReferences), ...footnotes.map(({ identifier }) => identifier)]
+/** A footnote and a link can have the same identifier. */
+function getLabel({ type, identifier }: { type: string; identifier: string }): string {
+  return type.startsWith('footnote') ? `^${identifier}` : identifier
 }
 
 /** Moves private code chunks out of lists and quotes: outputs check the flag on top-level blocks. */

@@ -23,12 +23,19 @@ export interface SpeakerNote {
   line: number
 }
 
+/** A "Note:" that stays public, because the text isn't a deck. */
+export interface DoubtfulNote {
+  /** 0-based. */
+  line: number
+  /** It tells the speaker what to do, or ends a slide. Articles often have notes for readers. */
+  isForSpeaker: boolean
+}
+
 export interface ExtractedNotes {
   /** The public text, with line numbers preserved. */
   text: string
   notes: SpeakerNote[]
-  /** 0-based lines that may be speaker notes but stay public, because the text isn't a deck. */
-  doubtful: number[]
+  doubtful: DoubtfulNote[]
   /** 0-based lines of the `^` notes that may be meant for readers, because the text isn't a deck. */
   doubtfulCarets: number[]
 }

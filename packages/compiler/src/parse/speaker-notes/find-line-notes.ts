@@ -1,5 +1,7 @@
-import type { DoubtfulLines, NoteSpan } from './extract-notes.ts'
+import type { DoubtfulLines, DoubtfulNote, NoteSpan } from './extract-notes.ts'
 import type { LineIndex } from './line-index.ts'
+import { backstageWords, speakerInstructions } from '../../text/word-lists/privacy.ts'
+import { buildWordPattern } from '../../text/word-lists/word-pattern.ts'
 import { isDeck } from './is-deck.ts'
 import { RE_NOTE_LINE, RE_SPEAKER_LINE } from './patterns.ts'
 
@@ -9,6 +11,11 @@ const RE_TIGHT_CARET = /^\^(?=[\p{L}"“«(*_])(?!\S+\^)/u
 const RE_QUOTE = /^[ \t]*>[ \t>]*/
 const RE_LIST_MARKER = /^[ \t]*(?:[-*+]|\d{1,9}[.)])[ \t]+/
 const RE_REMARK = /^\?{3}[ \t]*$/
+const INSTRUCTION = String.raw`(?:^|[.!?,;]\s)\P{L}*${buildWordPattern(speakerInstructions)}`
+const RE_SPEAKER_CUE = new RegExp(
+  String.raw`(?:${INSTRUCTION}|(?<!\p{L})${buildWordPattern(backstageWords)})(?!\p{L})`,
+  'iu',
+)
 
 /** Creates a note from a line range. `marker` is the length of the marker on its first line. */
 export function createLineNote(
@@ -40,6 +47,15 @@ function findListItemNote(text: LineIndex, at: number): { note: NoteSpan; end: n
   return { note: createLineNote(text, at, end, bullet.length + marker.length), end }
 }
 
+function isForSpeaker({ lines, separators, findEnd }: LineIndex, at: number): boolean {
+  const end = findEnd.part(at + 1)
+  const endsSlide = separators.size > 0 && end === findEnd.slide(at + 1)
+  if (endsSlide) return true
+
+  const [paragraph = ''] = lines.slice(at, end).join('\n').replace(RE_NOTE_LINE, '').trim().split('\n\n')
+  return RE_SPEAKER_CUE.test(paragraph)
+}
+
 /**
  * Finds notes that start with a line marker: reveal.js `Note:` and remark `???` (up to the next slide), and Deckset
  * `^`.
@@ -49,7 +65,7 @@ export function findLineNotes(text: LineIndex): { notes: NoteSpan[] } & Doubtful
   const { lines, separators, isCode, findEnd } = text
   const inDeck = isDeck(text)
   const notes: NoteSpan[] = []
-  const ambiguous: number[] = []
+  const ambiguous: DoubtfulNote[] = []
   const carets: number[] = []
   for (let at = 0; at < lines.length; at++) {
     const line = lines[at]!
@@ -79,7 +95,7 @@ export function findLineNotes(text: LineIndex): { notes: NoteSpan[] } & Doubtful
       notes.push({ ...range, words: words.replace(/^\^[ \t]*/gm, '') })
       at = end - 1
     } else if (RE_NOTE_LINE.test(line)) {
-      ambiguous.push(at)
+      ambiguous.push({ line: at, isForSpeaker: isForSpeaker(text, at) })
     }
   }
 

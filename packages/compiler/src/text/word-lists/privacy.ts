@@ -36,3 +36,23 @@ export const privateQualifiers = {
   de: 'nicht veröffentlichen, nur für lehrkräfte',
   es: 'no publicar, solo para docentes',
 }
+
+/** What a sentence starts with if it tells the speaker what to do. */
+export const speakerInstructions = {
+  en: `tell, ask, say, mention, remind, pause, explain, emphasize, emphasise, stress, demo, demonstrate, show, point out,
+    point at, point to, talk about, introduce, discuss, joke, thank, spend, slow down, walk through, go through, give them,
+    let them, have them, don't mention, do not mention, don't tell, do not tell, don't say, do not say, don't reveal,
+    do not reveal, don't show, do not show, remember to say, remember to mention, remember to ask, remember to tell`,
+  fr: `dire, demander, rappeler, expliquer, insister, montrer, mentionner, parler de, ne pas dire, faire une pause`,
+  de: 'sagen, fragen, erwähnen, erklären, betonen, zeigen',
+  es: 'decir, preguntar, mencionar, explicar, mostrar',
+}
+
+/** Words of a remark about the audience, rather than for it. */
+export const backstageWords = {
+  en: `audience, the students, the class will, attendees, this slide, next slide, speaker, presenter, to self, myself, todo,
+    exam, the answer is, off the record, confidential, do not share, don't share, do not publish, don't publish`,
+  fr: `auditoire, les élèves, les étudiants, cette diapo, cette diapositive, examen, la réponse est, confidentiel`,
+  de: 'publikum, diese folie, klausur, vertraulich',
+  es: 'audiencia, esta diapositiva, confidencial',
+}

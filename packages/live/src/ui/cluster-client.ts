@@ -1,3 +1,4 @@
+import type { HistoryPosition } from '../action-history.ts'
 import type { PageExercise } from '../exercises/ui/page-exercise.ts'
 import type {
   EditorFile,
@@ -12,6 +13,8 @@ import type {
 import { ref, shallowRef } from 'vue'
 import { connectToHost } from './host-connection.ts'
 import { loadSceneStep } from './load-scene-step.ts'
+
+type RequestArguments<N extends RequestName> = RequestPayload<N> extends undefined ? [] : [RequestPayload<N>]
 
 /** A command that never ends keeps only its latest output. */
 const MAX_OUTPUT_CHUNKS = 1_000
@@ -51,17 +54,28 @@ export function createClusterClient() {
     return start
   }
 
-  async function ask<N extends RequestName>(
-    name: N,
-    ...[payload]: RequestPayload<N> extends undefined ? [] : [RequestPayload<N>]
-  ): Promise<RequestResult<N>> {
-    // The user may type before the cluster has started.
-    if (name !== 'begin' && name !== 'practise' && name !== 'open') await startup
+  function send<N extends RequestName>(name: N, ...[payload]: RequestArguments<N>): Promise<RequestResult<N>> {
     const call = (lastCallId += 1)
-    return await new Promise(resolve => {
+    return new Promise(resolve => {
       pendingCalls.set(call, resolve)
       host.send({ call, name, payload } as HostRequest)
     })
+  }
+
+  async function ask<N extends RequestName>(name: N, ...payload: RequestArguments<N>): Promise<RequestResult<N>> {
+    // The user may type before the cluster has started.
+    if (name !== 'begin' && name !== 'practise' && name !== 'open') await startup
+    return await send(name, ...payload)
+  }
+
+  /** Replays saved work once the cluster has started. Later requests wait, because the replay would undo them. */
+  function restore(moment: HistoryPosition, inspected: readonly string[]) {
+    const start = startup.then(async problem => {
+      if (problem) return
+      await send('start', { shown: { moment, pace: 0, resumes: true } })
+      if (inspected.length > 0) await send('inspect', inspected)
+    })
+    return trackStart(start)
   }
 
   /** Replaces the current cluster with that of a scene step. Rejects if the step has none. */
@@ -106,7 +120,7 @@ export function createClusterClient() {
     if (last !== undefined) await ask('leave', last)
   }
 
-  return { view, printed, editor, hasFailed, ask, begin, openExercise, open, leave, end: () => host.end() }
+  return { view, printed, editor, hasFailed, ask, begin, openExercise, restore, open, leave, end: () => host.end() }
 }
 
 export type ClusterClient = ReturnType<typeof createClusterClient>

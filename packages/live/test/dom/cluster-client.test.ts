@@ -9,7 +9,8 @@ vi.mock('../../src/ui/load-scene-step.ts', () => ({
 
 afterEach(() => vi.unstubAllGlobals())
 
-it('queues requests until the cluster has loaded', async () => {
+/** Returns the names of the requests that the worker gets. */
+function stubWorker(): string[] {
   const requests: string[] = []
   vi.stubGlobal(
     'Worker',
@@ -21,10 +22,15 @@ it('queues requests until the cluster has loaded', async () => {
 
       postMessage({ call, name }: { call: number; name: string }) {
         requests.push(name)
-        this.listen({ data: { call, answer: name } })
+        this.listen({ data: { call, answer: name === 'type' ? name : undefined } })
       }
     },
   )
+  return requests
+}
+
+it('queues requests until the cluster has loaded', async () => {
+  const requests = stubWorker()
   const cluster = createClusterClient()
   void cluster.begin('node-lost/0', { language: 'en', isTall: false })
   const answer = cluster.ask('type', 'kubectl get pods')
@@ -33,4 +39,15 @@ it('queues requests until the cluster has loaded', async () => {
   arrive({})
   expect(await answer).toBe('type')
   expect(requests).toEqual(['begin', 'type'])
+})
+
+it('runs a command only after saved work is restored', async () => {
+  const requests = stubWorker()
+  const cluster = createClusterClient()
+  void cluster.begin('node-lost/0', { language: 'en', isTall: false })
+  void cluster.restore({ history: { beginning: 'node-lost/0', actions: [] }, now: 0 }, ['*'])
+  const answer = cluster.ask('type', 'kubectl delete deploy old')
+  arrive({})
+  await answer
+  expect(requests).toEqual(['begin', 'start', 'inspect', 'type'])
 })

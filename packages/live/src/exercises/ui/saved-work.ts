@@ -1,4 +1,4 @@
-/** Saves the work on unsolved exercises in this browser, so that it survives a reload. */
+/** Saves the work on exercises in this browser, so that it survives a reload. */
 import type { HistoryPosition } from '../../action-history.ts'
 import type { PageExercise } from './page-exercise.ts'
 import { getWorkKey } from '#client/site'
@@ -11,8 +11,9 @@ type ExerciseSetup = Pick<PageExercise, 'id' | 'begin' | 'seconds'>
 export interface SavedWork {
   moment: HistoryPosition
   hint: number
-  /** Stored work can lack this field. */
+  /** Stored work can lack these fields. */
   inspected?: readonly string[] | undefined
+  isSolved?: boolean | undefined
 }
 
 /** Actions only make sense on the cluster that they were performed on. */
@@ -22,14 +23,16 @@ const getSetupKey = ({ begin, seconds }: ExerciseSetup): string => JSON.stringif
 export function loadWork(exercise: ExerciseSetup): SavedWork | undefined {
   try {
     const stored = localStorage.getItem(getWorkKey(exercise.id)) ?? '{}'
-    const { setup, moment, hint, inspected } = JSON.parse(stored) as SavedWork & { setup: string }
+    const { setup, moment, hint, inspected, isSolved } = JSON.parse(stored) as SavedWork & { setup: string }
     const isValid =
       setup === getSetupKey(exercise) &&
       Number.isInteger(hint) &&
       Number.isFinite(moment.now) &&
       moment.history.beginning === `task/${exercise.id}` &&
       moment.history.actions.every(({ at, does }) => Number.isFinite(at) && does instanceof Object)
-    return isValid ? { moment, hint, inspected: Array.isArray(inspected) ? inspected.map(String) : [] } : undefined
+    if (!isValid) return undefined
+
+    return { moment, hint, inspected: Array.isArray(inspected) ? inspected.map(String) : [], isSolved }
   } catch {
     return undefined
   }

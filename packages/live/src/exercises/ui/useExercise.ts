@@ -4,7 +4,7 @@ import type { PageExercise } from './page-exercise.ts'
 import { computed, onMounted, onUnmounted, ref, watch } from 'vue'
 import { takeExercise } from '../../ui/prepared-cluster.ts'
 import { recordHint, recordSolved } from './exercise-progress.ts'
-import { clearWork, loadWork, saveWork } from './saved-work.ts'
+import { loadWork, saveWork } from './saved-work.ts'
 
 /** A replay starts this long before the action, so that its effects can be seen. */
 const REPLAY_LEAD_MS = 100
@@ -77,21 +77,26 @@ export function useExercise(
     action()
   }
 
-  /** Restores the learner's saved work, then keeps saving it until the exercise is solved. */
+  /** Restores the learner's saved work, then keeps saving it. */
   function persistWork() {
     const saved = loadWork(exercise)
     hint.value = Math.min(saved?.hint ?? 0, exercise.hints.length)
+    isSolved.value = saved?.isSolved === true
+
     let isRestored = false
-    void begun.then(async message => {
-      if (message) return
-      if (saved) await ask('start', { shown: { moment: saved.moment, pace: isStarted ? 1 : 0, resumes: true } })
-      if (saved?.inspected?.length) await ask('inspect', saved.inspected)
-      isRestored = true
+    const restored = saved && cluster.restore(saved.moment, saved.inspected ?? [])
+    void Promise.all([begun, restored]).then(([message]) => {
+      isRestored = !message
+      // The grader waits for the conditions to last, which takes a running clock.
+      if (!saved || isSolved.value || !status.value?.checks.every(Boolean)) return
+      isStarted = true
+      void ask('start', {})
     })
+
     watch([view, hint, isSolved], ([now]) => {
-      if (isSolved.value) clearWork(exercise.id)
-      else if (isRestored && isStarted && now)
-        saveWork(exercise, { moment: now.moment, hint: hint.value, inspected: now.exercise?.inspected })
+      if (!isRestored || !isStarted || !now) return
+      const inspected = now.exercise?.inspected
+      saveWork(exercise, { moment: now.moment, hint: hint.value, inspected, isSolved: isSolved.value })
     })
   }
 

@@ -2,3 +2,4 @@
 export { getBlockName, isBlockName } from './src/scene-block/block-name.ts'
 export { fitsCaption } from './src/scene-block/format-caption.ts'
 export { loadBlockCheckpoints, loadBlockFrames, loadBlockLinks } from './src/scene-block/load-scene-block.ts'
+export type { PublishedBlock } from './src/scene-block/published-block.ts'

@@ -62,30 +62,27 @@ it('watches the files that a block reads', async () => {
 })
 
 it.each(['-f "my pod.yaml"', "--filename='./my pod.yaml'", '-f my\\ pod.yaml', '-f b.yaml,"my pod.yaml"'])(
-  'reads %s, and says that it is published',
+  'reads %s',
   async argument => {
     const files = { 'my pod.yaml': POD, 'b.yaml': POD.replace('solo', 'b') }
     const { text, notices } = await compileBlock(`kubectl apply ${argument}`, files)
     expect(text).toContain('name: solo')
-    expect(notices).toEqual([expect.stringMatching(/a\.md:7: .*its site contain all of .*"my pod\.yaml"$/)])
+    expect(notices).toEqual([])
   },
 )
 
-it('warns about an API key in a block, and in a file that it reads', async () => {
+it('refuses an API key in a block, but not in a comment of a file that it reads', async () => {
   const key = `ghp_${'a1B2'.repeat(9)}`
-  const { warnings } = await compileBlock(
+  const problems = await compileBlock(
     `kubectl apply -f pod.yaml\nkubectl create secret generic a --from-literal=a=${key}`,
     { 'pod.yaml': `${POD}# ${key}\n` },
-  )
-  expect(warnings).toEqual([
-    expect.stringMatching(/a\.md:7: scene: line 5 of "pod\.yaml" looks like an API key/),
-    expect.stringMatching(/a\.md:9: this looks like an API key/),
-  ])
+  ).catch(toProblems)
+  expect(problems).toMatchObject([{ line: 9, code: 'possible-secret' }])
 })
 
 it.each<[string, number, string]>([
-  ['kubectl apply -f secret.yaml', 8, 'scenes publish their files'],
-  ['kubectl create secret generic a --from-env-file=.env', 8, 'scenes publish their files'],
+  ['kubectl apply -f secret.yaml', 8, 'because it may hold secrets'],
+  ['kubectl create secret generic a --from-env-file=.env', 8, 'because it may hold secrets'],
   ['kubectl apply -f k8s/', 8, 'Name each file, as in -f k8s/app.yaml'],
   ['kubectl apply -f k8s', 8, 'Name each file, as in -f k8s/app.yaml'],
   ['kubectl apply -f .', 8, 'Name each file, as in -f ./app.yaml'],

@@ -343,3 +343,12 @@ export function isKnownImage(image: string): boolean {
   const found = parseImageReference(image) && findImage(image)
   return !found || 'error' in found || !found.image.plain
 }
+
+/** Lists the programs, modes and variables that decide what a known image does. */
+export function listImageWords(): string[] {
+  return Object.values(repositories).flatMap(({ image: { runs = [], modes = {}, needs } }) => [
+    ...runs,
+    ...Object.keys(modes),
+    ...(needs?.variables ?? []),
+  ])
+}

@@ -92,7 +92,7 @@ export const DIAGNOSTIC_CODES = {
   'scene-as-code': 'A `scene` block is shown as code, not as an animation',
   'scene-clicks-changed': 'A numbered caption in a `scene` block no longer matches the command’s clicks',
   'scene-files': 'Interactive mode differs from a `scene` block’s picture, because private values are withheld',
-  'scene-input': 'A part of a scene’s input is left out or contradicts another, but the picture is right for the rest',
+  'scene-input': 'A part of a scene’s input is left out, incomplete or contradictory',
   'scene-not-modelled':
     'A `scene` block or a scene’s input uses something that the simulator doesn’t model. A notice if no slide shows its effect',
   'scene-prompt-missing': 'A command in a `scene` block doesn’t run, because other lines have a `$` prompt',

@@ -1,6 +1,7 @@
 /** What the frames and errors say about a command. They are published, so they quote neither a Secret nor a file. */
 import type { TracedMessage } from '#cluster/simulation'
 import type { CommandResult } from './command-runner.ts'
+import { filterCommand, RE_WORD } from '#cluster/privacy'
 import { SceneInputError } from '#scenes/input'
 import { RE_CONTINUATION } from './command-runner.ts'
 import { truncateWords } from './truncate-words.ts'
@@ -21,12 +22,8 @@ const READ_VERBS = ['get', 'list', 'watch']
 
 const RE_WHITESPACE = /\s+/g
 const RE_SECRET = /\bsecrets?\b/i
-/** A shell word, with its quotes. */
-export const RE_WORD = /(?:[^\s"'\\]|\\.|"(?:[^"\\]|\\.)*"?|'[^']*'?)+/g
-/** What comes before a value. The name of a literal stays. */
-const RE_SECRET_ARGUMENT = /^(?:--from-literal[= ](?:[\w.-]+=)?|--docker-password[= ]|--patch[= ]|-p[= ]?)/
 const RE_QUOTE = /["']/g
-const RE_SECRET_FLAG = /^(?:--from-literal|--docker-password|--patch|-p)$/
+const RE_QUOTED_ARGUMENT = /(?<=invalid env: |unknown shorthand flag: 'e' in -e).+|(?<=unknown flag: --env)\S+/s
 const RE_READ_ONLY =
   /^(?:\$ )?(?:(?:kubectl|k) +)?(?:-[^\s=]+(?:=| +)\S+ +)*(?:get|describe|logs|top|explain|events|wait|diff|exec|version|auth|config|cluster-info|api-\w+|rollout (?:status|history))\b/
 const RE_UNKNOWN_COMMAND = /unknown command "([^"]+)" for "kubectl"/
@@ -43,24 +40,9 @@ const RE_MESSAGE_END = /\n(?!\*)|; please|: (?:Invalid value: )?(?:\w+\.\w+)?"?[
 const RE_SAFE_PARTS =
   /(?<=is invalid: (?:\n\* )?)(?:[\w.]|\[\d+\])+|(?:Invalid|Unsupported|Duplicate) value|(?:pod updates )?may not change (?:fields|once set)|disallowed by cluster policy|violates PodSecurity|the object has been modified|already exists|not found|is immutable|exceeded quota|not modelled(?:: [\w.[\]-]+(?=:))?|unknown field "[\w.[\]-]+"|Required value|the path "[^"]*" does not exist|error (?:parsing|validating)|illegal base64 data|line \d+/g
 
-function hideSecretValues(line: string): string {
-  const words: string[] = []
-  for (const [word] of line.matchAll(RE_WORD)) {
-    if (RE_SECRET_FLAG.test(words.at(-1) ?? '')) words.push(`${words.pop()} ${word}`)
-    else words.push(word)
-  }
-
-  const hideValue = (word: string) => {
-    const [start] = RE_SECRET_ARGUMENT.exec(word.replace(RE_QUOTE, '')) ?? []
-    return start === undefined ? word : start + HIDDEN
-  }
-  return words.map(hideValue).join(' ')
-}
-
-/** Any further lines are the command's standard input. */
-export function formatCommand(text: string): string {
-  const line = text.trim().replace(RE_CONTINUATION, '').split('\n')[0]!.trim()
-  return RE_SECRET.test(line) ? hideSecretValues(line) : line
+/** Returns what may be published of a command. Any further lines are its standard input. */
+export function formatCommand(text: string, showsData = true): string {
+  return filterCommand(text.trim().replace(RE_CONTINUATION, '').split('\n')[0]!.trim(), showsData)
 }
 
 /** The value of `--as`. Arguments after `--` belong to a container. */
@@ -119,7 +101,7 @@ export function checkResult(text: string, result: CommandResult, inputPath: stri
   const safeError = [refusal && formatStatus(refusal), listSafeParts(error)].filter(Boolean).join(': ')
   const message = mentionsSecret(text, result)
     ? safeError || 'the error is hidden, as it may quote a Secret'
-    : error.replace(RE_QUOTED_OBJECT, '{…}')
+    : error.replace(RE_QUOTED_OBJECT, '{…}').replace(RE_QUOTED_ARGUMENT, HIDDEN)
   if (RE_MISSING_FILE.test(error)) throw createError(`failed: ${message}. Add it to files`)
   // A real cluster would not fail in this way.
   if (RE_UNMODELLED.test(error)) throw createError(`failed: ${message}`)
@@ -137,7 +119,11 @@ function describeError(text: string, result: CommandResult): string {
   if (manifests.length > 0 || mentionsSecret(text, result)) return listSafeParts(error)
 
   // A rejected value can come from an object that an earlier command has read from a file.
-  const [message = ''] = error.replace(RE_ERROR_PREFIX, '').replace(RE_PREAMBLE, '').split(RE_MESSAGE_END)
+  const [message = ''] = error
+    .replace(RE_QUOTED_ARGUMENT, HIDDEN)
+    .replace(RE_ERROR_PREFIX, '')
+    .replace(RE_PREAMBLE, '')
+    .split(RE_MESSAGE_END)
   return truncateWords(message.replace(RE_WHITESPACE, ' '), MAX_MESSAGE_LENGTH)
 }
 

@@ -1,4 +1,5 @@
 /** The addon's lazy chunk. Its build replaces `readMessages` with the scenes' messages. */
+import type { PublishedBlock } from '#live/load-block'
 import type { SimulationRequest } from '#scenes/player'
 import type { SceneData } from '#scenes/register'
 import { readMessages } from '#client/catalogs'
@@ -11,8 +12,8 @@ const blocks = new Map<string, Promise<SceneData>>()
 
 async function drawBlock({ name, input, language }: SimulationRequest): Promise<SceneData> {
   const { createFrames, playSceneBlock } = await import('#live/play-block')
-  const script = input as Parameters<typeof playSceneBlock>[0]
-  const { frames } = createFrames(await playSceneBlock(script), script, language)
+  const block = input as PublishedBlock
+  const { frames } = 'prebuilt' in block ? block.prebuilt : createFrames(await playSceneBlock(block), block, language)
   return drawStory([{ name, frames, isOwn: false }], name, createTranslator(language, readMessages(language)))
 }
 

@@ -3,7 +3,14 @@ import { existsSync } from 'node:fs'
 import { readFile, writeFile } from 'node:fs/promises'
 import { basename } from 'node:path'
 import { UserError } from '#base/errors'
-import { assertCanOverwrite, backUpFile, defineSubcommand, resolveRealPath, writeAtomically } from '#cli/commands'
+import {
+  assertCanOverwrite,
+  backUpFile,
+  deckArgs,
+  defineSubcommand,
+  resolveRealPath,
+  writeAtomically,
+} from '#cli/commands'
 import { logSummary } from '#cli/log'
 import { buildRecordingSteps, collectDisclosedNames, formatDisclosedNames, getStepsBetween } from '#live/recording'
 import { parseRecording, sliceByTime } from '#live/recording-file'
@@ -114,8 +121,10 @@ export default defineSubcommand({
     },
     'page': { type: 'string', valueHint: 'file', description: 'Export the recording as a self-contained HTML file' },
     'captions': { type: 'string', valueHint: 'article', description: "Use this article's captions for --page" },
+    'allow-leaks': deckArgs['allow-leaks'],
   },
-  async run({ _: positionals, file, namespace, without = '', from, to, write, page, captions: article }, getValues) {
+  async run(args, getValues) {
+    const { _: positionals, file, namespace, without = '', from, to, write, page, captions: article } = args
     const logs = getAuditLogs(getValues('from-audit'), positionals.slice(1))
     if (logs.length > 0 && existsSync(file))
       throw new UserError(`${file}: the file already exists. Choose another name`)
@@ -138,11 +147,15 @@ export default defineSubcommand({
       ? `\nIt also contains the full text of these warning events:\n${names.messages.map(message => `  ${message}`).join('\n')}`
       : ''
     console.error(`Anyone who gets this recording can read these names: ${formatDisclosedNames(names)}${warnings}\n`)
+    // It can stop the command, so it comes before any output.
+    const narration =
+      page === undefined || article === undefined
+        ? undefined
+        : await (await import('./recording/render-html.ts')).readNarration(article, basename(file), args['allow-leaks'])
     if (target !== undefined) await writeRecording(target, text)
     if (page !== undefined) {
-      const { renderRecordingPage, readNarration } = await import('./recording/render-html.ts')
+      const { renderRecordingPage } = await import('./recording/render-html.ts')
       // An article refers to line numbers of the uncut file, and those also select the range.
-      const narration = article === undefined ? undefined : await readNarration(article, basename(file))
       const html = await renderRecordingPage(narration ? fullText : text, {
         ...narration,
         without: [...excluded, ...(narration?.without ?? [])],

@@ -2,7 +2,8 @@
 import type { TagProblem } from '#cli/extension'
 import type { FoundSceneTag, SceneAttribute } from '../vite/find-scene-tags.ts'
 import { UserError } from '#base/errors'
-import { SCENE_TAGS } from '#components/tags'
+import { filterCommand, isPublicCommand } from '#cluster/privacy'
+import { isSceneTag, SCENE_TAGS } from '#components/tags'
 import { isLabInput } from '#scenes/slide'
 import { findSceneTags, getPropValues } from '../vite/find-scene-tags.ts'
 import { DYNAMIC } from '../vite/parse-literal.ts'
@@ -12,8 +13,10 @@ import { getLineAt } from './field-lines.ts'
 const RE_MANIFEST = /\b(?:apiVersion|kind)["']?:|^[\s`[]*\{\s*$/
 const RE_AFTER_ATTRIBUTE = /^(?:\s|\/?>|[:@\w-]+=["'])/
 const RE_PRIVATE_FIELD = /\b(?:annotations|addresses|env)["']?\s*:/
-/** A lab also takes Secrets and ConfigMaps. */
-const RE_PRIVATE_LAB_FIELD = /\b(?:annotations|addresses|env|data|stringData)["']?\s*:/
+/** Commands also take Secrets and ConfigMaps. */
+const RE_PRIVATE_INPUT_FIELD = /\b(?:annotations|addresses|env|data|stringData)["']?\s*:/
+
+const isVariable = ({ name, value }: SceneAttribute) => value === DYNAMIC || name === 'v-bind'
 
 function formatPathExample(prop: string): string {
   if (prop === 'files') return `:files="['./web.yaml']"`
@@ -39,28 +42,45 @@ export function rejectStrayQuotes(markup: string, file: string, lineOffset = 0):
   }
 }
 
-export function findUnstrippedManifests(tag: FoundSceneTag, markup: string): TagProblem[] {
+function hasPrivateValue({ name, value, text }: SceneAttribute): boolean {
+  const commands = [value].flat().filter(command => typeof command === 'string')
+  if (name === 'setup') return !commands.every(isPublicCommand)
+
+  const isMasked = (command: string) => filterCommand(command, name === 'writes') !== command
+  return RE_PRIVATE_INPUT_FIELD.test(text) || (['writes', 'commands'].includes(name) && commands.some(isMasked))
+}
+
+/** With one variable, the browser runs the commands, so it gets all other props as they are. */
+function listWholeProps(tag: FoundSceneTag): { attribute: SceneAttribute; message: string }[] | undefined {
+  const { component, attributes } = tag
+  const runsCommands = component === 'EtcdWatch' || isLabInput('scheduler-decision', getPropValues(tag))
+  if (!runsCommands || !isSceneTag(component)) return undefined
+
+  const props = attributes.filter(({ name }) => name === 'v-bind' || SCENE_TAGS[component].props.includes(name))
+  const variable = props.find(isVariable)
+  if (!variable) return []
+
+  return props.filter(hasPrivateValue).map(attribute => ({
+    attribute,
+    message: `"${variable.name}" isn't a literal prop, so "${attribute.name}" is published whole. Make all props literal, or move it to a variable`,
+  }))
+}
+
+function listVariableManifests(tag: FoundSceneTag): { attribute: SceneAttribute; message: string }[] {
   if (tag.component !== 'SchedulerDecision' && getPropValues(tag).name !== 'scheduler-decision') return []
 
-  const isVariable = ({ name, value }: SceneAttribute) => value === DYNAMIC || name === 'v-bind'
-  // With commands, one variable makes the browser apply all manifests.
-  const labVariable = isLabInput('scheduler-decision', getPropValues(tag))
-    ? tag.attributes.find(({ name, value }) => value === DYNAMIC && SCENE_TAGS.SchedulerDecision.props.includes(name))
-    : undefined
-
-  const describeCause = ({ name }: SceneAttribute) =>
-    labVariable
-      ? `"${labVariable.name}" isn't a literal prop, so "${name}" is published whole. Make all props literal`
-      : `"${name}" isn't a literal prop, so its manifest is published whole. Move the manifest to a literal prop of <SchedulerDecision>`
-
-  const pattern = labVariable ? RE_PRIVATE_LAB_FIELD : RE_PRIVATE_FIELD
-  const fields = labVariable ? 'annotations, addresses, env and data' : 'annotations, addresses and env'
-
   return tag.attributes
-    .filter(attribute => (labVariable || isVariable(attribute)) && pattern.test(attribute.text))
+    .filter(attribute => isVariable(attribute) && RE_PRIVATE_FIELD.test(attribute.text))
     .map(attribute => ({
-      code: 'not-hidden',
-      line: getLineAt(markup, attribute.start),
-      message: `<${tag.component}>: ${describeCause(attribute)}, or remove its ${fields}`,
+      attribute,
+      message: `"${attribute.name}" isn't a literal prop, so its manifest is published whole. Move the manifest to a literal prop of <SchedulerDecision>, or remove its annotations, addresses and env`,
     }))
+}
+
+export function findUnstrippedManifests(tag: FoundSceneTag, markup: string): TagProblem[] {
+  return (listWholeProps(tag) ?? listVariableManifests(tag)).map(({ attribute, message }) => ({
+    code: 'not-hidden',
+    line: getLineAt(markup, attribute.start),
+    message: `<${tag.component}>: ${message}`,
+  }))
 }

@@ -90,12 +90,13 @@ export async function checkSceneTag(
 ): Promise<TagProblem[]> {
   const files = await resolveTagFiles(tag, findText)
   const problems = await listProblems(tag, files, language)
-  if (problems.length === 0) return findUnstrippedManifests(tag, markup)
 
   const fields = listTagFields(tag, markup)
-  return problems.map(({ message, ...problem }) => ({
+  const located = problems.map(({ message, ...problem }) => ({
     ...problem,
     line: findFieldLine(fields, message) ?? getLineAt(markup, tag.start),
     message: `<${tag.component}>: ${files.locate(message)}`,
   }))
+
+  return files.problem ? located : [...located, ...findUnstrippedManifests(tag, markup)]
 }

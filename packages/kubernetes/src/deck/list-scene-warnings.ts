@@ -19,6 +19,22 @@ interface PlayedInput {
   captions: unknown
 }
 
+/** The scripts' warnings about what a real cluster would do differently. The others are about the input itself. */
+const RE_NOT_MODELLED = /(?:not|n't) modelled|scheduled as if/
+/** These fields act inside a container or after a failure, which neither a watch nor a decision shows. */
+const RE_UNSEEN_FIELD =
+  /not modelled: \S*\b(?:volumes|lifecycle|\w+Probe|podFailurePolicy|backoffLimitPerIndex|maxFailedIndexes)\b/
+/** A volume that is provisioned for its pod usually rules out no node on a real cluster either. */
+const RE_NEW_VOLUME = /rules? out no node and favours? none/
+
+function classifyWarning(message: string): InputProblem {
+  if (isSchedulerNotice(message) || isWatchNotice(message) || RE_UNSEEN_FIELD.test(message))
+    return { code: 'scene-not-modelled', severity: 'notice', message }
+
+  const isWrong = RE_NOT_MODELLED.test(message) && !RE_NEW_VOLUME.test(message)
+  return { code: isWrong ? 'scene-not-modelled' : 'scene-input', message }
+}
+
 function listLongCaptions(captions: unknown): string[] {
   return (Array.isArray(captions) ? captions : []).flatMap((caption: unknown, index) =>
     typeof caption === 'string' && !fitsStepCaption(caption) ? `captions[${index}]: ${LONG_CAPTION_WARNING}` : [],
@@ -29,11 +45,7 @@ function listLongCaptions(captions: unknown): string[] {
 export function listSceneWarnings({ warnings = [], stepCount, captions }: PlayedInput): InputProblem[] {
   const withCode = (code: DiagnosticCode, messages: readonly string[]) => messages.map(message => ({ code, message }))
   return [
-    ...withCode('scene-not-modelled', warnings).map((problem): InputProblem =>
-      isSchedulerNotice(problem.message) || isWatchNotice(problem.message)
-        ? { ...problem, severity: 'notice' }
-        : problem,
-    ),
+    ...warnings.map(classifyWarning),
     ...withCode('caption-count', checkCaptions(captions, stepCount)),
     ...withCode('scene-text-cut', listLongCaptions(captions)),
   ]

@@ -3,6 +3,7 @@ import type { OfferedExercise, PagePicture, PageStep, ReadableScene } from '#cli
 import type { Language } from '#client/translate'
 import type { ReadingView, SceneScript, TextLookup } from '#compiler'
 import type { DeckEntry, SlideConfig } from '#compiler/config'
+import type { PublishedBlock } from '#live/load-block'
 import type { IllustrationDefinition } from '#scenes/illustration'
 import { join } from 'node:path'
 import { hashContent } from '#base/cache'
@@ -17,7 +18,7 @@ import { SCENE_BLOCK } from '#compiler'
 import { stripSceneInput } from '#components/input'
 import { withCaptionsProp, withTagScene } from '#components/tags'
 import { getBlockName, isBlockName, loadBlockLinks } from '#live/load-block'
-import { embedFiles } from '#live/resolve-block'
+import { publishBlock } from '#live/resolve-block'
 import { limitToOwnPart, replaceCaptions } from '#scenes/slide'
 import { load } from '../../../../bin/load.js'
 import { embedRecording } from '../deck/embed-recording.ts'
@@ -67,10 +68,12 @@ function tryEmbedRecording(config: SlideConfig, findText?: TextLookup): SlideCon
   }
 }
 
-function embedBlock(config: SlideConfig, findText?: TextLookup): Omit<SlideConfig, 'input'> & { input?: unknown } {
+type EmbeddedConfig = Omit<SlideConfig, 'input'> & { input?: unknown }
+
+async function embedBlock(config: SlideConfig, language: string, findText?: TextLookup): Promise<EmbeddedConfig> {
   if (config.scene !== SCENE_BLOCK) return config
-  const script = embedFiles(config.input as unknown as SceneScript, findText)
-  return { ...config, scene: getBlockName(script), input: script }
+  const { published } = await publishBlock(config.input as unknown as SceneScript, language, findText)
+  return { ...config, scene: getBlockName(published), input: published }
 }
 
 async function renderScene(name: string, input: unknown, language: string): Promise<ReadableScene> {
@@ -101,7 +104,7 @@ interface PictureContext {
 
 /** Returns undefined unless the slide has a known scene. @throws UserError if its input is invalid */
 async function renderScenePicture(
-  { scene, input, layout, props }: ReturnType<typeof embedBlock>,
+  { scene, input, layout, props }: EmbeddedConfig,
   { language, hasPlayground }: PictureContext,
 ): Promise<PagePicture | undefined> {
   if (scene === undefined || !(isBlockName(scene) || resolveSceneFile(scene))) return undefined
@@ -112,7 +115,7 @@ async function renderScenePicture(
   const isQuestion = layout === 'question'
   const links =
     hasPlayground && !isQuestion && isBlockName(scene)
-      ? await loadBlockLinks(input as SceneScript)
+      ? await loadBlockLinks(input as PublishedBlock)
       : played.steps.map(step => step.runs ?? null)
 
   const controls = isQuestion ? undefined : await renderSceneControls(scene, publicInput, resolveLanguage(language))
@@ -134,7 +137,7 @@ async function renderScenes(
     const { slide, problem, locate } = await resolveSlideFiles(limitToOwnPart(config, configs), findText)
     if (problem) throw new UserError(`scene ${slide.scene}: ${locate(problem)}`)
 
-    const embedded = embedBlock(tryEmbedRecording(slide, findText), findText)
+    const embedded = await embedBlock(tryEmbedRecording(slide, findText), language, findText)
     const picture = await renderScenePicture(embedded, { language, hasPlayground })
     if (picture) shown.set(id, picture)
   }

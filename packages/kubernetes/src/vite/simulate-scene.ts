@@ -1,5 +1,5 @@
 import type { Evaluated } from '#cli/evaluate'
-import type { SceneScript } from '#compiler'
+import type { PublishedBlock } from '#live/load-block'
 import type { Chapter, createCheckpoints, playChapter, PlayedChapter, RunningChapter } from '#scenes/chapter'
 import type { Scene } from '#scenes/input'
 import process from 'node:process'
@@ -60,7 +60,8 @@ export async function loadCheckpoints(name: string): Promise<Evaluated<RunningCh
 /** Simulates the sequence of scenes that a slide refers to by one name. Only a scene block needs the language. */
 export async function simulateStory(name: string, input?: unknown, language = 'en'): Promise<Evaluated<Chapter[]>> {
   if (isBlockName(name)) {
-    const { frames } = await loadBlockFrames(input as SceneScript, language)
+    const block = input as PublishedBlock
+    const { frames } = 'prebuilt' in block ? block.prebuilt : await loadBlockFrames(block, language)
     return { value: [{ name, frames, isOwn: true }], dependencies: [] }
   }
   const all = await Promise.all(getScenesToPlay(name, input).map(chapter => simulateChapter(chapter, input)))

@@ -1,41 +1,37 @@
 /** Replays a simulated block, to get the cluster at each click. */
-import type { SceneScript } from '#compiler'
 import type { SceneFrame } from '#scenes/frames'
 import type { ClusterRun } from '../cluster-run.ts'
-import type { PlayedBlock } from './play-scene-block.ts'
+import type { BlockReplay } from './published-block.ts'
 import { gzipSync } from 'node:zlib'
 import { serializeSimulation } from '#cluster/checkpoint'
 import { diffTerminalStates } from '#cluster/terminal'
 import { advanceRun } from '../cluster-run.ts'
 import { getTerminalState, INITIAL_TERMINAL_STATE } from '../terminal-state.ts'
+import { readClusterState } from './read-cluster-state.ts'
 import { startSceneRun } from './start-cluster.ts'
 
 /** Yields the same run once per step, advanced to that step. */
-export function* replaySteps({ nodes }: SceneScript, { steps, actions }: PlayedBlock): Generator<ClusterRun> {
+export function* replaySteps({ nodes, actions, times }: BlockReplay): Generator<ClusterRun> {
   const run = startSceneRun(nodes)
   run.history = { ...run.history, actions }
-  for (const { state } of steps) {
-    advanceRun(run, state.time)
+  for (const time of times) {
+    advanceRun(run, time)
     yield run
   }
 }
 
 /** Returns each step's compressed cluster, and a frame with the block's pod letters and files. */
-export function createCheckpoints(
-  script: SceneScript,
-  played: PlayedBlock,
-): { frames: SceneFrame[]; clusters: string[] } {
+export function createCheckpoints(replay: BlockReplay): { frames: SceneFrame[]; clusters: string[] } {
   const frames: SceneFrame[] = []
   const clusters: string[] = []
   const podLetters: Record<string, string> = {}
-  for (const run of replaySteps(script, played)) {
-    const index = frames.length
-    for (const [id, { name, generateName }] of Object.entries(played.steps[index]?.state.pods ?? {})) {
-      const label = played.labels[id]?.label
+  for (const run of replaySteps(replay)) {
+    for (const [id, { name, generateName }] of Object.entries(readClusterState(run.cluster).pods)) {
+      const label = replay.labels[id]
       if (generateName && label && label !== name) podLetters[name.slice(generateName.length)] = label
     }
     frames.push({
-      index,
+      index: frames.length,
       time: Math.round(run.cluster.now),
       caption: { key: 'scene.board.name' },
       podLetters: Object.entries(podLetters),

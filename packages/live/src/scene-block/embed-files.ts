@@ -1,19 +1,11 @@
-import type { Illustration, SceneCommand, SceneScript, TextLookup } from '#compiler'
-import {
-  describePublicSecrets,
-  findSecretLines,
-  findSecrets,
-  isSecretFile,
-  listFileArguments,
-  SceneBlockError,
-  SECRET_WARNING,
-} from '#compiler'
+import type { SceneCommand, SceneScript, TextLookup } from '#compiler'
+import { isSecretFile, listFileArguments, SceneBlockError } from '#compiler'
 
 /** Less than the terminal's own limit, which includes what the commands write. */
 const MAX_FILES_LENGTH = 100_000
 
 /**
- * Adds the files beside the article that a block's commands name, so that the deck is self-contained. A missing file is
+ * Adds the files beside the article that a block's commands name. They must not be published. A missing file is
  * reported when its command runs, because an earlier command may write it.
  * @param script the block
  * @param findText the lookup for includes, which decides what an article may read
@@ -36,29 +28,6 @@ export function embedFiles(script: SceneScript, findText?: TextLookup): SceneScr
 }
 
 /**
- * Reports which files a block publishes besides the article's own text. Lines count from the opening fence.
- * @param written the block as the article has it
- * @param embedded the result of {@link embedFiles}
- */
-export function reportEmbeddedFiles(
-  written: SceneScript,
-  embedded: SceneScript,
-): NonNullable<Illustration['diagnostics']> {
-  const files = Object.entries(embedded.files).filter(([name]) => !Object.hasOwn(written.files, name))
-  if (files.length === 0) return []
-  const names = files.map(([name]) => `"${name}"`).join(', ')
-  const keys = files.flatMap(([name, text]) => {
-    const [offset] = findSecrets(text)
-    if (offset === undefined) return findSecretLines(name, text)?.size ? describePublicSecrets(`"${name}"`) : []
-    return `line ${text.slice(0, offset).split('\n').length} of "${name}" ${SECRET_WARNING}`
-  })
-  return [
-    { line: 0, message: `the deck and its site contain all of ${names}`, code: 'scene-files', isNotice: true },
-    ...keys.map(message => ({ line: 0, message, code: 'possible-secret' as const })),
-  ]
-}
-
-/**
  * Explains why a command couldn't read a file. Returns undefined if that isn't its problem.
  */
 export function explainUnreadFile({ text, mustFail }: SceneCommand, output: string): string | undefined {
@@ -70,7 +39,7 @@ export function explainUnreadFile({ text, mustFail }: SceneCommand, output: stri
   if (!data && /(?:^|\/)[^./]*$|^\.$|\*/.test(name))
     return `a scene reads no folder or pattern. Name each file, as in -f ${name.replace(/\/?(?:[^*/]*\*[^\n\r/\u2028\u2029]*(?:[\n\r\u2028\u2029][^*/]*\*[^\n\r/\u2028\u2029]*)*(?:\/.*)?)?$/, '') || '.'}/app.yaml`
   if (isSecretFile(name) || /(?:^|\/)\.[^./]/.test(name))
-    return `"${name}" isn't read: scenes publish their files, and this one may hold secrets. Add ${addBlock}, with made-up values`
+    return `"${name}" isn't read, because it may hold secrets. Add ${addBlock}, with made-up values`
   if (!data && !/\.(?:ya?ml|json)$/i.test(name))
     return `"${name}" isn't read. End its name with .yaml, or add ${addBlock}`
   return `no file "${name}". Add ${addBlock}, or put the file beside the article`

@@ -13,6 +13,7 @@ export interface ExecutedCommand {
   record: CommandRecord
   /** It is in `begin`, so the audience doesn't see it. */
   isSetup: boolean
+  hasVisitors: boolean
   pods: Pod[]
   claims: (KubernetesObject & { spec?: { storageClassName?: string }; status?: { phase?: string } })[]
   autoscalers: KubernetesObject[]
@@ -30,10 +31,37 @@ export interface UnmodelledFeature {
 
 export const RE_NOT_MODELLED_WARNING = /^Warning: not modelled: .*/
 
-/** Fields that change nothing but what a command can find out from inside a container or over the network. */
-const RE_INTERNAL_FIELD =
-  /\b(?:securityContext|dns\w+|host(?:Aliases|IPC|PID|Port|Users|nameOverride)|setHostnameAsFQDN|shareProcessNamespace|terminationMessage\w+|volumeMounts|volumeDevices|readOnly|imagePullSecrets|allocateLoadBalancerNodePorts|trafficDistribution)\b/
 const RE_INSPECTION = /\b(?:exec|logs|curl)\b/
+const RE_TRAFFIC = /\b(?:exec|logs|curl|wget)\b/
+const RE_INSIDE = /\b(?:exec|logs)\b/
+const RE_UPDATE = /\b(?:apply|replace|patch|set|edit|rollout)\b/
+
+/** Whether the command that sets a field, or a later one, shows the field's effect. */
+type ShowsEffect = (later: readonly ExecutedCommand[]) => boolean
+
+function shows(pattern: RegExp): ShowsEffect {
+  return later => later.some(({ command, isSetup }) => !isSetup && pattern.test(command.text))
+}
+
+const showsTraffic: ShowsEffect = later => later.some(({ hasVisitors }) => hasVisitors) || shows(RE_TRAFFIC)(later)
+const showsFailedPod: ShowsEffect = later => later.some(({ pods }) => pods.some(pod => pod.status?.phase === 'Failed'))
+
+/** The first match decides. Any other field changes where or whether a pod runs, which the picture always shows. */
+const EFFECTS: readonly [field: RegExp, ShowsEffect][] = [
+  [/\b(?:NetworkPolicy|trafficDistribution)\b/, showsTraffic],
+  [/\bIngress\b/, shows(/\b(?:curl|wget)\b/)],
+  [/\b(?:hostPort|dns\w+|hostAliases)\b/, shows(RE_TRAFFIC)],
+  [/\b(?:loadBalancerIP|allocateLoadBalancerNodePorts)\b/, shows(/\b(?:get|describe) .*\b(?:svc|services?|all)\b/)],
+  [/\b(?:persistentVolumeReclaimPolicy|persistentVolumeClaimRetentionPolicy)\b/, shows(/\b(?:pvc?|persistentvolume)/)],
+  [/\b(?:podFailurePolicy|backoffLimitPerIndex|maxFailedIndexes)\b/, showsFailedPod],
+  [/\bupdateStrategy\b/, later => shows(RE_UPDATE)(later.slice(1))],
+  // A healthy program with the right credentials runs in the same way.
+  [/\b(?:imagePullSecrets|sizeLimit|stopSignal|\w+Probe\.(?:grpc|httpGet\.scheme))\b|spec\.resources/, () => false],
+  [
+    /\b(?:securityContext|host(?:IPC|PID|Users|nameOverride)|setHostnameAsFQDN|shareProcessNamespace|terminationMessage\w+|volumes|volumeMounts|volumeDevices|lifecycle)\b/,
+    shows(RE_INSIDE),
+  ],
+]
 
 export function listObjects(
   cluster: Simulation,
@@ -60,7 +88,7 @@ const findIgnoredFields: Rule = ({ record }, later) =>
     .split('\n')
     .filter(line => RE_NOT_MODELLED_WARNING.test(line))
     .map(line => line.replace('Warning: not modelled: ', ''))
-    .map(message => [message, !RE_INTERNAL_FIELD.test(message.replace(/: .*/, '')) || later.some(isInspection)])
+    .map(message => [message, EFFECTS.find(([field]) => field.test(message.replace(/: .*/, '')))?.[1](later) ?? true])
 
 /** A claim that names a class, or that a later command gives a volume, behaves as in a real cluster. */
 const findUnboundClaims: Rule = ({ claims }, later) =>

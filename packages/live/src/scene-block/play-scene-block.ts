@@ -10,6 +10,7 @@ import type { PodLabel } from './pod-labels.ts'
 import type { CommandRecord } from './record-command.ts'
 import type { ClickContext, Statement } from './statement.ts'
 import { resourceTypes } from '#cluster/apiserver'
+import { filterCommand } from '#cluster/privacy'
 import { list } from '#cluster/simulation'
 import { createTerminalState, diffTerminalStates } from '#cluster/terminal'
 import { SceneBlockError } from '#compiler'
@@ -71,7 +72,7 @@ const MAX_WORKLOADS = 3
 const RE_NOTABLE_WARNING = /^Warning: (?!resource \S+ (?:is missing|was previously)|ignoring DaemonSet|deleting Pods)/
 
 function quoteCommand({ text }: SceneCommand): string {
-  const [line = ''] = text.split('\n')
+  const line = filterCommand(text.split('\n')[0]!)
   return `"${line.length > 60 ? `${line.slice(0, 59).trimEnd()}…` : line}"`
 }
 
@@ -273,7 +274,8 @@ export async function playSceneBlock(script: SceneScript, showsLateEnds = true):
     const shortNames = new Map([...scene.labels.values()].filter(hasLetter).map(({ short, name }) => [short, name]))
     const record = await recordCommand(run, command, { service: scene.service, shortNames })
     checkResult(command, record, run)
-    executed.push({ command, record, isSetup: script.begin.includes(command), ...listObjects(run.cluster) })
+    const isSetup = script.begin.includes(command)
+    executed.push({ command, record, isSetup, hasVisitors: Boolean(script.visitors), ...listObjects(run.cluster) })
     if (record.hasActed) scene.changed = listChangedNames(record)
     scene.lastService =
       record.writes.findLast(({ verb, resource }) => resource === 'services' && verb !== 'delete')?.name ??

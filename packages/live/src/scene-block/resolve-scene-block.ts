@@ -3,8 +3,7 @@ import type { Illustration, IllustrationRequest, SceneScript } from '#compiler'
 import { ArticleError, SceneBlockError } from '#compiler'
 import { getBlockName } from './block-name.ts'
 import { formatCommand } from './create-frames.ts'
-import { embedFiles, reportEmbeddedFiles } from './embed-files.ts'
-import { loadBlockFrames } from './load-scene-block.ts'
+import { publishBlock } from './publish-block.ts'
 
 export interface ResolvedSceneBlock {
   illustration: Illustration
@@ -26,9 +25,8 @@ export async function resolveSceneBlock(
   { article, language, findText }: Pick<IllustrationContext, 'article' | 'language'> & Partial<IllustrationContext>,
 ): Promise<ResolvedSceneBlock> {
   try {
-    const written = config.input as unknown as SceneScript
-    const script = embedFiles(written, findText)
-    const { captions, simplified = '', played, diagnostics } = await loadBlockFrames(script, language)
+    const script = config.input as unknown as SceneScript
+    const { captions, simplified = '', played, diagnostics, published } = await publishBlock(script, language, findText)
     const commands = script.commands.map(formatCommand)
     const cues = played.steps.map(({ command }, index) => {
       const cue = captions[index] || commands[command?.index ?? -1] || ''
@@ -43,14 +41,14 @@ export async function resolveSceneBlock(
     ])
     return {
       illustration: {
-        markup: `<Scene name="${getBlockName(script)}" :input='${toInertJson(script)}' />`,
+        markup: `<Scene name="${getBlockName(published)}" :input='${toInertJson(published)}' />`,
         cues,
         cuesWithScript: [`\n\n${simplified}`.trimEnd()],
         clicks: cues.length - 1,
         wide: true,
         speaks: true,
         props: { preload: false },
-        diagnostics: [...reportEmbeddedFiles(written, script), ...diagnostics].map(each => ({
+        diagnostics: diagnostics.map(each => ({
           ...each,
           line: line + each.line,
           message: `scene: ${each.message}`,

@@ -19,7 +19,7 @@ export const WATCH_PROPS = {
   resource: String as PropType<WatchedResource>,
   /**
    * The paths of the files that the commands read, relative to the slide. They are read at build time, and aren't
-   * published. An object with YAML by file name works too, and is published.
+   * published. An object with YAML by file name works too.
    */
   files: [Array, Object] as PropType<string[] | Record<string, string>>,
   /** @internal */

@@ -15,6 +15,7 @@ import { toPlainText } from '#compiler/source'
 import { drawPortraitScene, drawScene } from '#components/draw'
 import { buildRecordingSteps, removeMessages } from '#live/recording'
 import { SCENE_SIZE } from '#scenes/size'
+import { assertNoBlockingWarnings } from '../../deck/assert-no-blocking-warnings.ts'
 
 const require = createRequire(import.meta.url)
 const FONT_PATH = require.resolve('@fontsource-variable/inter/files/inter-latin-wght-normal.woff2')
@@ -30,9 +31,9 @@ interface RecordingNarration {
 
 /**
  * Reads the narration from the first directive in the article that names the recording.
- * @throws UserError if there is none
+ * @throws UserError if there is none, or the article may leak
  */
-export async function readNarration(article: string, file: string): Promise<RecordingNarration> {
+export async function readNarration(article: string, file: string, allowLeaks?: boolean): Promise<RecordingNarration> {
   const source = decodeArticle(await readFile(article), article)
   const { requests, language } = collectAssetRequests(source, article)
   const directive = requests.find(
@@ -41,9 +42,11 @@ export async function readNarration(article: string, file: string): Promise<Reco
   // Only the compiled deck tells whether the recording is shown.
   const markup = '<PublicRecording />'
   const illustrations = new Map(directive && [[directive.key, { markup }]])
-  const { publicBlocks, text } = compile(source, { file: article, illustrations })
+  const { publicBlocks, text, warnings } = compile(source, { file: article, illustrations })
   if (!directive || !text.includes(markup))
     throw new UserError(`--captions: ${article} has no <!-- slide: recording ${file} --> directive`)
+  assertNoBlockingWarnings(warnings, allowLeaks)
+
   const heading = publicBlocks.findLast(({ block, first }) => block.type === 'heading' && first <= directive.line)
   const title = heading && toPlainText([heading.block]).replace(RE_HEADING_ATTRIBUTES, '').trim()
   return {

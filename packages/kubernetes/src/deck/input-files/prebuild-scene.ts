@@ -69,7 +69,8 @@ async function playWithFiles(
   // A command can also name the file of a prop, as in `kubectl delete -f moth.yaml`.
   const files = [...propFiles, ...(hasFilePaths(written) ? readCommandFiles(written, findText) : [])]
   const inlineFiles = hasFilePaths(written) ? undefined : (written.files as object | undefined)
-  const { chapter } = (await simulateChapter(scene, { ...input, files: { ...nameFiles(files), ...inlineFiles } })).value
+  const played = files.length > 0 ? { ...input, files: { ...nameFiles(files), ...inlineFiles } } : input
+  const { chapter } = (await simulateChapter(scene, played)).value
   const locate = (message: string) => locateMessage(message, propFiles, files)
   // A prop's short forms have no kind, but unlike such a file for a command, they can't be a Secret's content.
   const masked = files.filter(file => !propFiles.includes(file) || file.text.includes('Secret'))

@@ -6,6 +6,7 @@ import { getTagInput, isSceneTag, SCENE_TAGS } from '#components/tags'
 import { listInputPaths } from '#formats/files'
 import { markOwnCaptions } from '#scenes/slide'
 import { findSceneTags, getPropValues } from '../../vite/find-scene-tags.ts'
+import { DYNAMIC } from '../../vite/parse-literal.ts'
 import { replaceAttribute } from '../../vite/strip-scene-props.ts'
 import { resolveInputFiles } from './resolve-input-files.ts'
 
@@ -25,7 +26,9 @@ export function listTagPaths(markup: string): string[] {
 
 export function resolveTagFiles(tag: FoundSceneTag, findText: TextLookup): Promise<ResolvedInput> {
   const { scene, input } = readTag(tag)
-  return resolveInputFiles(scene, input, findText)
+  // Only the browser knows the props that it adds.
+  const isOpen = tag.attributes.some(({ name }) => name === 'v-bind') && listInputPaths(input).length === 0
+  return resolveInputFiles(scene, isOpen ? { ...(input as object), 'v-bind': DYNAMIC } : input, findText)
 }
 
 async function listTagEdits(tag: FoundSceneTag, markup: string, findText: TextLookup): Promise<TextEdit[]> {
@@ -33,13 +36,12 @@ async function listTagEdits(tag: FoundSceneTag, markup: string, findText: TextLo
   const { input } = await resolveTagFiles(tag, findText)
   const names = isSceneTag(component) ? SCENE_TAGS[component].props : ['input']
   const values = (isSceneTag(component) ? new Object(input) : { input }) as Record<string, unknown>
-  // Prebuilt frames take the place of this prop, and the others become undefined.
-  const framesProp = component === 'SchedulerDecision' ? 'commands' : 'files'
 
   return attributes
     .filter(({ name }) => names.includes(name))
-    .flatMap(attribute => {
-      const name = attribute.name === framesProp && values.prebuilt ? 'prebuilt' : attribute.name
+    .flatMap((attribute, index) => {
+      // Prebuilt frames take the place of the first prop, and the others become undefined.
+      const name = index === 0 && values.prebuilt ? 'prebuilt' : attribute.name
       const isUnchanged = JSON.stringify(values[name]) === JSON.stringify(attribute.value)
       return isUnchanged && !values.prebuilt ? [] : replaceAttribute(markup, tag, attribute, name, values[name])
     })

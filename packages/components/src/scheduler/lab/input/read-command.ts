@@ -1,8 +1,8 @@
 /** Checks that a command is one whose effect the lab can show. */
 import type { InputValue } from '#scenes/input'
+import { RE_WORD } from '#cluster/privacy'
 import { createInputError, readString } from '#scenes/input'
-import { formatCommand, RE_WORD } from '../../../commands/describe-command.ts'
-import { maskValues } from './mask-values.ts'
+import { formatCommand } from '../../../commands/describe-command.ts'
 
 export interface LabCommand {
   /** As it is written, with any manifest below it. */
@@ -39,7 +39,7 @@ const RE_NOT_POSITIONAL = /^[-<]|^['"]?EOF/
 /** @throws SceneInputError */
 export function readCommand(input: InputValue): LabCommand {
   const text = readString(input)
-  const line = maskValues(formatCommand(text)).replace(RE_PROMPT, '')
+  const line = formatCommand(text, false).replace(RE_PROMPT, '')
   const words: string[] = line.replace(RE_BEFORE_ARGUMENTS, '').match(RE_WORD) ?? []
   const [verb = '', target = ''] = words.filter(
     (word, index) => !RE_NOT_POSITIONAL.test(word) && !RE_VALUE_FLAG.test(words[index - 1] ?? ''),

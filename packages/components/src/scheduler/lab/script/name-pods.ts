@@ -1,6 +1,6 @@
 /** A pod keeps the name that its author gave it. A generated name becomes `web-1`, `web-2` and so on. */
 import type { Pod } from '#cluster/objects'
-import { RE_WORD } from '../../../commands/describe-command.ts'
+import { RE_WORD } from '#cluster/privacy'
 import { dropHash } from '../../script/label-pods.ts'
 import { RE_VALUE_FLAG } from '../input/read-command.ts'
 

@@ -17,7 +17,6 @@ import {
   tolerateNoExecuteTaints,
   withPriorityClass,
 } from '../../script/build-cluster.ts'
-import { maskError } from '../input/mask-values.ts'
 import { SUPPORTED_COMMANDS } from '../input/read-command.ts'
 import { findNode } from './compare-nodes.ts'
 import { findEvictionDelay } from './list-pod-changes.ts'
@@ -124,7 +123,7 @@ async function runKubectl(
   { text, line, path }: Omit<LabCommand, 'verb'>,
 ): Promise<CommandResult> {
   const result = await runCommand(expandNames(text, observer.names), path)
-  checkResult(line, { ...result, error: result.error && maskError(result.error) }, path)
+  checkResult(line, result, path)
 
   for (const { message } of result.warnings) warn(path, message, RE_UNMODELLED_FIELD.exec(message)?.[1])
   return result

@@ -30,6 +30,9 @@ async function writeCourse(name: string, count: number): Promise<void> {
     const link = `\n## Further reading\n\nThe [next lesson](${getFileName((number % count) + 1)}#further-reading) goes on.\n`
     await writeFile(join(folder, name, getFileName(number)), text.replaceAll(/light\b/g, `light ${number}`) + link)
   }
+
+  const lessons = Array.from({ length: count }, (_, index) => getFileName(index + 1))
+  await writeFile(join(folder, name, 'index.md'), `---\nlessons: [${lessons.join(', ')}]\n---\n`)
 }
 
 /** The resident memory of a process and its descendants, in MB. */

@@ -128,12 +128,12 @@ describe('a local file with a similar path', () => {
     return createProject({ 'a.md': markdown, 'images/frog.svg': createSvg('Local') })
   }
 
-  it('is shown with a notice until the image is downloaded', async () => {
+  it('never replaces the remote image', async () => {
     const { origin, listPaths } = await serveImages()
     const folder = createLocalProject(createPost(origin + PATH))
-    const notices = [expect.stringMatching(/a\.md:5: .*local file \/images\/frog\.svg.*--download-images/)]
-    expect(await compileIn(folder, false)).toMatchObject({ warnings: [], notices })
-    expect(readOutput(folder)).toContain('>Local<')
+    const warnings = [expect.stringMatching(/a\.md:5: .*becomes a link.*--download-images/)]
+    expect(await compileIn(folder, false)).toMatchObject({ warnings, notices: [] })
+    expect(readOutput(folder)).not.toContain('>Local<')
     rmSync(join(folder, 'out'), { recursive: true })
 
     for (const downloads of [true, true, false]) {
@@ -144,12 +144,12 @@ describe('a local file with a similar path', () => {
     expect(listPaths()).toEqual([PATH])
   })
 
-  it('stays, without a warning, if the download fails', async () => {
+  it('is not shown if the download fails', async () => {
     const { origin } = await serveImages(response => response.writeHead(404).end())
     const folder = createLocalProject(createPost(origin + PATH))
-    const notices = [expect.stringContaining('so the local file /images/frog.svg is shown: the server answered 404')]
-    expect(await compileIn(folder)).toMatchObject({ warnings: [], notices })
-    expect(readOutput(folder)).toContain('>Local<')
+    const warnings = [expect.stringContaining("wasn't downloaded: the server answered 404")]
+    expect(await compileIn(folder)).toMatchObject({ warnings, notices: [] })
+    expect(readOutput(folder)).not.toContain('>Local<')
   })
 })
 
@@ -183,7 +183,7 @@ describe('a public image', () => {
     const { problems } = await compileIn(folder)
     expect(problems.filter(({ code }) => code?.includes('image'))).toEqual([])
     expect(listPaths()).toEqual(['/%C3%A9?w=2'])
-    expect(readOutput(folder)).toContain('<svg xmlns=')
+    expect(readOutput(folder)).toContain(markup.includes('#xywh=') ? './images/detail-' : '<svg xmlns=')
   })
 
   it('is downloaded for the cover, the logo and an outline', async () => {
@@ -236,7 +236,7 @@ describe('an image that is not shown', () => {
   it('is not requested for a lesson that is held back', async () => {
     const { origin, listPaths } = await serveImages()
     const folder = createProject({
-      'index.md': `---\ntitle: Ponds\nlang: en\nlogo: ${origin}/logo\nimage: ${origin}/unused\n---\n`,
+      'index.md': `---\ntitle: Ponds\nlang: en\nlogo: ${origin}/logo\nimage: ${origin}/unused\nlessons: [1-frogs.md, 2-toads.md]\n---\n`,
       '1-frogs.md': createPost(`${origin}/frog`),
       '2-toads.md': `---\ndraft: true\nimage: ${origin}/cover\n---\n\n${createPost(`${origin}/toad`)}`,
       '_newts.md': createPost(`${origin}/newt`),

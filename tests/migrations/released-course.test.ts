@@ -1,8 +1,9 @@
-import { readFileSync } from 'node:fs'
+import { cpSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { expect, it } from 'vitest'
 import { compileCourse } from '../../packages/cli/src/course/compile-course.ts'
+import { pasteLessonList } from '../../packages/cli/test/course/paste-lesson-list.ts'
 import { createProject, readProject } from '../../packages/cli/test/run-podium.ts'
 import { resolveMovedSlide } from '../../packages/client/src/migrations/resolve-moved-slide.ts'
 import { FIXTURES } from '../talk/create-clone.ts'
@@ -48,9 +49,13 @@ const GARDENING: ReleasedCourse = {
 }
 
 it.each([WEB_SERVICES, GARDENING])('publishes $folder at the same URLs, without a warning', async released => {
-  const { course, decks, problems } = await compileCourse([join(FIXTURES, released.folder)], {
-    outDir: createProject(),
-  })
+  // The upgrade step for a course without a list.
+  const [release = ''] = released.folder.split('/')
+  const copy = createProject()
+  cpSync(join(FIXTURES, release), join(copy, release), { recursive: true })
+  await pasteLessonList(join(copy, released.folder))
+
+  const { course, decks, problems } = await compileCourse([join(copy, released.folder)], { outDir: createProject() })
   expect(
     [...problems, ...decks.flatMap(deck => deck.problems)].filter(({ severity }) => severity !== 'notice'),
   ).toEqual([])

@@ -125,7 +125,7 @@ export function testPackageContents({ directory, runPodium }: Installation): voi
 
   it.each([
     ['79d6fb1c/lesson', 'directives.md'],
-    ['8beba6ae/course', ''],
+    ['0.9.0/project', 'lessons'],
   ])('accepts the released %s without a warning', async (fixture, file) => {
     await cp(join(FIXTURES, fixture), join(directory, fixture), { recursive: true })
     const { stderr } = await runPodium('check', join(fixture, file), '--strict')

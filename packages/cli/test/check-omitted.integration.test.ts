@@ -14,6 +14,7 @@ it('lists the omitted passages of files and courses, without failing --strict', 
   const folder = createProject({
     'a.md': createArticle(`${FROGS}\nMost wake in March.\n\n${LONG}\n\n${PRIVATE}`),
     'whole.md': createArticle(FROGS),
+    'lessons/index.md': '---\nlessons: [1-newts.md]\n---\n',
     'lessons/1-newts.md': createArticle(`${FROGS}\n\nNewts swim.`),
   })
   const { status, stdout } = runPodium('check a.md whole.md lessons --omitted --strict', folder)

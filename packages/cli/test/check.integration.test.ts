@@ -62,6 +62,7 @@ it('notes that slide: hide covers subsections, without failing --strict', () => 
 
 it('checks every lesson of a folder, although one is invalid', () => {
   const project = createProject({
+    'lessons/index.md': '---\nlessons: [1-a.md, 2-b.md, 3-broken.docx]\n---\n',
     'lessons/1-a.md': '---\nlang: en\n---\n\n# A\n\n## Start\n\n[B](2-b.md#start) and [C](4-c.md).\n',
     'lessons/2-b.md': '---\nlang: en\n---\n\n# B\n\n## Start\n\nText.\n',
     'lessons/3-broken.docx': 'not a ZIP file',

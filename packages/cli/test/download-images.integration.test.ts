@@ -29,7 +29,10 @@ it.each(['deck', 'export'])('%s --download-images makes the article pass --check
 
 it('builds a cached lesson again when its copy is deleted', async () => {
   const { origin } = await serveImages()
-  const folder = createProject({ 'lessons/frogs.md': createLesson(origin) })
+  const folder = createProject({
+    'lessons/index.md': '---\nlessons: [frogs.md]\n---\n',
+    'lessons/frogs.md': createLesson(origin),
+  })
   const isInSite = (text: string) =>
     Object.values(readProject(join(folder, 'lessons-site'))).some(content => content.includes(text))
 

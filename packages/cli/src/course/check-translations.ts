@@ -57,7 +57,8 @@ function isTranslation(a: CourseFile, b: CourseFile, lessons: CourseFile[]): boo
  * @param targets the public anchors of each lesson
  */
 export function checkTranslations(targets: ReadonlyMap<CourseFile, LinkTargets>): Problem[] {
-  const lessons = [...targets.keys()]
+  // An outline without its article has none of the article's sections.
+  const lessons = [...targets.keys()].filter(({ cited, publishesSource }) => !cited || publishesSource)
   const problems: Problem[] = []
   for (const [lesson, anchors] of targets) {
     const article = lesson.cited ?? lesson

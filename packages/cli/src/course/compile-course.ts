@@ -95,6 +95,7 @@ export async function compileCourse(paths: readonly string[], options: ArticleOp
         language: lesson.language ?? options.language ?? main?.language,
         defaults: getDefaults(lesson),
         heldBack: files.heldBack,
+        publishSource: lesson.publishesSource,
         findLink(url) {
           const link = resolveLink(lesson, url)
           if (link) links.set(url, link.slides)

@@ -23,6 +23,8 @@ export interface CourseFile extends LessonName, Pick<ArticleSource, 'article' | 
   draft?: DraftMarker
   /** For an outline: its article. */
   cited?: CourseFile
+  /** For an outline: its whole article is published with it. */
+  publishesSource?: boolean
   /** It is a README.md that is its folder's lesson, or a translation or outline of one. */
   isFolderReadme?: boolean
   /** What its includes name. A line is 0 if the include doesn't survive the conversion to Markdown. */
@@ -50,7 +52,9 @@ export async function readText(article: string): Promise<string> {
 export const canBeLesson = ({ article, isFolderReadme = false }: CourseFile): boolean =>
   isFolderReadme || hasLessonName(article)
 
-/** An outline publishes its article too. */
+export const isDraftFile = ({ draft }: CourseFile): boolean => draft?.isCertain ?? false
+
+/** An outline shows text of its article, and may publish all of it. */
 export const listWithArticle = (file: CourseFile): CourseFile[] => (file.cited ? [file, file.cited] : [file])
 
 export function createWarning({ article }: CourseFile, line: number, message: string, code: DiagnosticCode): Problem {
@@ -90,9 +94,13 @@ export async function readCourseFile(
   const outline = isSource ? undefined : await ignoreInvalid(() => readOutline(text, article))
   const frontmatter = await ignoreInvalid(() => splitFrontMatter(outline?.markdown ?? text, article))
   file.meta = frontmatter?.meta
-  // An outline's own `draft` is for site generators.
   if (!outline)
     return { ...file, draft: isOutline(article) && !frontmatter ? undefined : findDraftMarker(text, frontmatter) }
+
+  // `podium outline` writes this pair into every outline, to keep it from site generators.
+  const hasGeneratedPair = file.meta?.draft === true && file.meta.published === false
+  if (!hasGeneratedPair) file.draft = findDraftMarker(outline.markdown, frontmatter)
+  file.publishesSource = outline.publishSource
   const source = await ignoreInvalid(() => resolveCitedArticle(outline, file))
   file.cited = source && (await readCourseFile(source.article, { isSource: true }))
   if (file.meta) file.meta.language ??= file.cited?.meta?.language

@@ -26,19 +26,12 @@ function listRequiredFiles(lesson: CourseFile, lessons: CourseFile[]): CourseFil
 /**
  * Formats the list that publishes these lessons, in the syntax of the index's front matter.
  * @param lessons in order
- * @param doubtful the paths of those to comment out
  * @param index it may not exist yet
  */
-export function formatLessonList(
-  lessons: CourseFile[],
-  doubtful: string[],
-  index: Pick<CourseFile, 'article' | 'text'>,
-): string {
-  const listEntries = (files: CourseFile[]) =>
-    new Set(files.flatMap(file => listRequiredFiles(file, lessons)).map(file => toListEntry(file, index.article)))
-  const active = listEntries(lessons.filter(({ path }) => !doubtful.includes(path)))
-  const formatEntries = (format: (name: string) => string) =>
-    [...listEntries(lessons)].map(name => `  ${active.has(name) ? '' : '# '}${format(name)}`).join('\n')
+export function formatLessonList(lessons: CourseFile[], index: Pick<CourseFile, 'article' | 'text'>): string {
+  const files = lessons.flatMap(file => listRequiredFiles(file, lessons))
+  const names = [...new Set(files.map(file => toListEntry(file, index.article)))]
+  const formatEntries = (format: (name: string) => string) => names.map(name => `  ${format(name)}`).join('\n')
 
   const array = `[\n${formatEntries(name => `${JSON.stringify(name)},`)}\n]`
   if (RE_TOML.test(index.text ?? '')) return `lessons = ${array}`

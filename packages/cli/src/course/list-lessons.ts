@@ -8,10 +8,10 @@ import { existsSync } from 'node:fs'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import { UserError } from '#base/errors'
 import { isWithin } from '#base/paths'
-import { isArticle } from '#formats/files'
+import { ArticleError } from '#compiler'
 import { isFolder, resolveRealPath } from '../safe-write/real-path.ts'
 import { assignFolders } from './assign-folders.ts'
-import { createNotice, listWithArticle, readCourseFile, readText } from './course-file.ts'
+import { createNotice, isDraftFile, listWithArticle, readCourseFile, readText } from './course-file.ts'
 import { formatLessonList } from './format-lesson-list.ts'
 import { hasLessonName, isIndex, isReadme, parseLessonName } from './lesson-name.ts'
 import { listDocuments, listFolders, listNestedDocuments } from './list-documents.ts'
@@ -38,9 +38,7 @@ export interface CourseFiles {
   heldBack: string[]
 }
 
-type Documents = Pick<CourseFolder, 'documents' | 'nested'>
-
-interface Candidates extends Documents {
+interface Candidates extends Pick<CourseFolder, 'documents'> {
   /** The files that are lessons unless they are held back, in order. */
   candidates: CourseFile[]
   indexes: CourseFile[]
@@ -57,7 +55,10 @@ function createUnreadFile(article: string): CourseFile {
 }
 
 /** Reads files. The others in the folders count too, because a list or a shell pattern may miss a draft. */
-async function readDocuments(articles: string[], folders: string[]): Promise<Documents & { listed: CourseFile[] }> {
+async function readDocuments(
+  articles: string[],
+  folders: string[],
+): Promise<Record<'listed' | 'documents', CourseFile[]>> {
   const listed: CourseFile[] = []
   for (const article of articles) listed.push(await readCourseFile(article))
   const documents = [...listed]
@@ -72,29 +73,33 @@ async function readDocuments(articles: string[], folders: string[]): Promise<Doc
   for (const article of folders.flatMap(listDocuments))
     if (!realPaths.has(resolveRealPath(article))) documents.push(await readCourseFile(article, { isSibling: true }))
 
+  return { listed, documents }
+}
+
+/** Lists the other documents in the subfolders, without reading them. */
+function listNested(documents: CourseFile[], folders: string[]): CourseFile[] {
   const known = new Set(documents.map(({ path }) => resolveRealPath(path)))
-  const nested: CourseFile[] = []
-  for (const article of folders.flatMap(folder => listNestedDocuments(folder))) {
-    if (known.has(resolveRealPath(article))) continue
-    nested.push(isArticle(article) ? await readCourseFile(article, { isSource: true }) : createUnreadFile(article))
-  }
-  return { listed, documents, nested }
+  return folders
+    .flatMap(folder => listNestedDocuments(folder))
+    .filter(article => !known.has(resolveRealPath(article)))
+    .map(createUnreadFile)
 }
 
 /** An outline takes the place of its article. */
 function mergeOutlines(files: CourseFile[]): CourseFile[] {
+  const usable = files.filter(file => file.cited && hasLessonName(file.article) && !isDraftFile(file))
   return files.flatMap(file => {
-    if (file.cited && files.includes(file.cited) && hasLessonName(file.article)) return []
-    const outlines = files.filter(({ cited, article }) => cited === file && hasLessonName(article))
+    if (usable.some(outline => outline === file && files.includes(outline.cited!))) return []
+    const outlines = usable.filter(({ cited }) => cited === file)
     return outlines.length > 0 ? outlines : [file]
   })
 }
 
-async function guessCandidates(paths: readonly string[]): Promise<Candidates> {
-  const { listed, ...folder } = await readDocuments(expandFolders(paths), listFolders(paths))
+async function readNamedCandidates(paths: readonly string[]): Promise<Candidates> {
+  const { listed, documents } = await readDocuments(expandFolders(paths), listFolders(paths))
   const merged = mergeOutlines(listed)
   const indexes = merged.filter(({ article }) => isIndex(article))
-  return { ...folder, indexes, candidates: merged.filter(file => !indexes.includes(file)), unlisted: [] }
+  return { documents, indexes, candidates: merged.filter(file => !indexes.includes(file)), unlisted: [] }
 }
 
 const isInSubfolder = (path: string, lists: LessonList[]): boolean =>
@@ -140,19 +145,24 @@ async function readListedCandidates(lists: LessonList[], paths: readonly string[
   }
 }
 
-async function suggestList(lessons: Lesson[], doubtful: CourseFile[], paths: readonly string[]): Promise<Problem> {
-  const [folder = '.'] = listFolders(paths)
+/** The list that it suggests leaves out what is held back, and the unnumbered parts of other documents. */
+async function createMissingListError(folder: string): Promise<Error> {
+  const { candidates, documents, indexes } = await readNamedCandidates([folder])
+  const mainIndex = indexes.find(({ language }) => !language)
+  const { published, includes, firstReason } = await selectPublished(candidates, { documents, index: mainIndex })
+  const isPart = (file: CourseFile) => !file.isNumbered && includes.some(include => include.file === file)
+  const lessons = published.filter(file => !listWithArticle(file).some(isPart))
+
   const existing = findMainIndex(folder)
   const index = { article: existing ?? join(folder, 'index.md'), text: existing && (await readText(existing)) }
-  const list = formatLessonList(
-    lessons,
-    doubtful.map(({ path }) => path),
-    index,
-  )
+  if (lessons.length === 0) {
+    const fix = `Add a Markdown file, a Word file or a notebook, and list it under "lessons:" in ${index.article}`
+    return new UserError(`${folder}: no lessons to publish. ${firstReason ?? fix}`)
+  }
 
-  const fix = existing ? 'paste this into the front matter' : 'create this file, and paste this between two --- lines'
-  const message = `the lessons are guessed from file names. To publish only the files that you list, ${fix}:\n${list}`
-  return createNotice(index.article, message, 'lesson-list')
+  const place = existing ? 'Paste this into the front matter' : 'Create this file, paste this between two --- lines'
+  const message = `a course needs a list of its lessons. ${place}, and remove the files that are private:\n${formatLessonList(lessons, index)}`
+  return new ArticleError(index.article, 1, message, 'lesson-list')
 }
 
 function findCommonFolder(files: string[]): string {
@@ -174,41 +184,51 @@ function listUnpublishedNamesakes(published: CourseFile[], root: string): Course
 /**
  * Lists the lessons of a course, in order.
  * @param paths folders and files
- * @throws if there is none, if two have the same name, or if the list in index.md is invalid
+ * @throws if there is none, if two have the same name, or if a folder's list is missing or invalid
  */
 export async function listLessons(paths: readonly string[]): Promise<CourseFiles> {
   const { lists, problems } = await readLessonLists(paths)
   const hasList = lists.length > 0
-  const { candidates, indexes, unlisted, ...folder } = await (hasList
+  const folderWithoutList = hasList ? undefined : paths.find(path => isFolder(path))
+  if (folderWithoutList !== undefined) throw await createMissingListError(folderWithoutList)
+
+  const { candidates, indexes, unlisted, documents } = await (hasList
     ? readListedCandidates(lists, paths)
-    : guessCandidates(paths))
+    : readNamedCandidates(paths))
   const index = indexes.find(({ language }) => !language)
   const listFiles = [...new Set(lists.map(list => list.index))].join(' or ')
 
-  const selection = await selectPublished(candidates, { ...folder, index, hasList })
-  const { published, firstReason, doubtful, includes } = selection
+  const selection = await selectPublished(candidates, { documents, index })
+  const { published, firstReason, includes } = selection
   if (published.length === 0) {
-    const fix = hasList ? `List them in ${listFiles}` : 'Add a Markdown file, a Word file or a notebook'
+    const fix = hasList ? `List them in ${listFiles}` : 'Name a Markdown file, a Word file or a notebook'
     throw new UserError(`${paths.join(', ')}: no lessons to publish. ${firstReason ?? fix}`)
   }
+
+  // An outline's article is public only if the author has listed or named it. A list always has it.
+  const named = new Set(paths.map(path => resolveRealPath(path)))
+  for (const file of published) {
+    if (file.cited) file.publishesSource ||= hasList || named.has(resolveRealPath(file.cited.path))
+  }
+
   const root = findCommonFolder(hasList ? lists.map(list => list.index) : published.map(({ path }) => path))
   const unpublished = hasList ? listUnpublishedNamesakes(published, root) : []
   const lessons = assignFolders(published, { root, index, unpublished })
 
   const skipped = `not published as a lesson, because it isn't listed in ${listFiles}`
   problems.push(...selection.problems, ...unlisted.map(path => createNotice(path, skipped, 'lesson-skipped')))
-  if (!hasList) problems.push(await suggestList(lessons, doubtful, paths))
 
-  const documents = [
-    ...folder.documents.filter(({ path }) => !isIndex(path) || isInSubfolder(path, lists)),
-    ...folder.nested,
+  const folders = listFolders([...paths, ...candidates.map(({ article }) => article)])
+  const summarized = [
+    ...documents.filter(({ path }) => !isIndex(path) || isInSubfolder(path, lists)),
+    ...listNested(documents, folders),
   ]
-  const heldBack = listHeldBack(published, folder.documents)
+  const heldBack = listHeldBack(published, documents)
 
   async function reportIncludes(): Promise<IncludeReport> {
     return {
       problems: await selection.checkIncludes(),
-      summary: await summarizeDocuments(published, documents, includes),
+      summary: await summarizeDocuments(published, summarized, includes),
     }
   }
 

@@ -25,48 +25,44 @@ export function findMainIndex(folder: string): string | undefined {
   return indexes.find(path => basename(path) === 'index.md') ?? indexes[0]
 }
 
-async function readList(index: string): Promise<LessonLists> {
+async function readList(index: string): Promise<LessonList | undefined> {
   const text = await readText(index)
   const parsed = await parseLessonList(text, index)
-  if (!parsed) return { lists: [], problems: [] }
+  if (!parsed) return undefined
 
-  const { line } = parsed
-  if (parsed.kind === 'unrelated') {
-    const message = 'lessons is ignored, because it names no document'
-    return { lists: [], problems: [{ severity: 'notice', code: 'lesson-list', file: index, line, message }] }
-  }
-  if (parsed.kind !== 'list') {
+  const { line, entries } = parsed
+  if (!entries) {
     // Invalid front matter throws a more precise error.
     splitFrontMatter(text, index)
     const fix = 'Between the --- lines, write "lessons:" and then one file per line, such as "  - 01-intro.md"'
     throw new ArticleError(index, line, `the list of lessons is malformed. ${fix}`, 'lesson-list')
   }
-  if (parsed.entries.length === 0)
+  if (entries.length === 0)
     throw new ArticleError(index, line, 'no lessons to publish: the list is empty. Add a file to it', 'lesson-list')
 
-  return { lists: [{ index, entries: parsed.entries }], problems: [] }
+  return { index, entries }
 }
 
 /** A subfolder belongs to the course that lists a file in it. */
-async function findParentList(folder: string): Promise<LessonList[]> {
+async function findParentList(folder: string): Promise<LessonList | undefined> {
   for (let child = folder; dirname(resolve(child)) !== resolve(child); child = join(child, '..')) {
     const index = join(child, '../index.md')
     const text = existsSync(index) ? await ignoreInvalid(() => readText(index)) : undefined
     const prefix = `${relative(dirname(index), folder).replaceAll(sep, '/')}/`.normalize('NFC')
     if (!text?.normalize('NFC').includes(prefix)) continue
 
-    const { lists } = await readList(index)
-    if (lists[0]?.entries.some(({ name }) => join(name).normalize('NFC').startsWith(join(prefix)))) return lists
+    const list = await readList(index)
+    if (list?.entries.some(({ name }) => join(name).normalize('NFC').startsWith(join(prefix)))) return list
   }
-  return []
+  return undefined
 }
 
 async function checkOtherIndex(file: string, hasList: boolean): Promise<Problem[]> {
   const parsed = await ignoreInvalid(async () => parseLessonList(await readText(file), file))
   if (!parsed) return []
 
-  // Without a list in index.md, the files that this one leaves out are published.
-  const severity = hasList || parsed.kind === 'unrelated' ? 'notice' : 'warning'
+  // Without a list in index.md, a shell pattern publishes the files that this one leaves out.
+  const severity = hasList ? 'notice' : 'warning'
   const message = 'lessons is ignored here. List the lessons and their translations in index.md'
   return [{ severity, code: 'lesson-list', file, line: parsed.line, message }]
 }
@@ -81,8 +77,8 @@ export async function readLessonLists(paths: readonly string[]): Promise<LessonL
   for (const folder of listFolders(paths)) {
     const index = findMainIndex(folder)
     const own = index === undefined ? undefined : await readList(index)
-    lists.push(...(own?.lists.length ? own.lists : await findParentList(folder)))
-    problems.push(...(own?.problems ?? []))
+    const list = own ?? (await findParentList(folder))
+    if (list) lists.push(list)
 
     for (const other of listDocuments(folder).filter(path => isIndex(path) && path !== index))
       problems.push(...(await checkOtherIndex(other, lists.length > 0)))

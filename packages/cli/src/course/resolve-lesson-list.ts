@@ -10,7 +10,7 @@ import { isOutline } from '#formats/files'
 import { resolveCitedArticle } from '../deck/cited-article.ts'
 import { findIncludedFile } from '../deck/include-lookup.ts'
 import { isFolder, resolveRealPath } from '../safe-write/real-path.ts'
-import { readCourseFile } from './course-file.ts'
+import { isDraftFile, readCourseFile } from './course-file.ts'
 import { toListEntry } from './format-lesson-list.ts'
 import { hasLessonName, hasSameName, isIndex, isReadme } from './lesson-name.ts'
 import { listDocuments, listFolders } from './list-documents.ts'
@@ -81,7 +81,7 @@ async function readUnlistedOutlines(listed: CourseFile[], index: string): Promis
 
     const outline = await readCourseFile(path)
     const article = listed.find(file => hasSameName(file, outline) && dirname(file.path) === dirname(outline.path))
-    if (article && !article.draft?.isCertain && !outline.cited) await assertValidOutline(outline)
+    if (article && !isDraftFile(article) && !isDraftFile(outline) && !outline.cited) await assertValidOutline(outline)
     outlines.push(outline)
   }
   return outlines
@@ -119,8 +119,13 @@ export async function resolveLessonList(list: LessonList, paths: readonly string
   const unlisted = await readUnlistedOutlines(listed, list.index)
   const isWhole = paths.some(path => isSamePath(path, dirname(list.index)))
 
+  const selectFinished = (files: CourseFile[]) => files.filter(file => !isDraftFile(file))
+  // These stay candidates, so that a notice says why the lesson has other slides.
+  const drafts = unlisted.filter(outline => isDraftFile(outline) && listed.some(file => isOutlineOf(outline, file)))
+
   return listed
-    .flatMap(file => replaceWithOutline(file, listed, unlisted, list.index))
+    .flatMap(file => replaceWithOutline(file, selectFinished(listed), selectFinished(unlisted), list.index))
+    .concat(drafts)
     .map(file => ({
       file,
       isRequested: isWhole || isInPaths(file.path, paths) || isInPaths((file.cited ?? file).path, paths),

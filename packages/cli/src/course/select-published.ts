@@ -4,10 +4,9 @@ import type { CourseFile } from './course-file.ts'
 import type { TracedInclude } from './trace-includes.ts'
 import { basename, dirname, extname } from 'node:path'
 import { isWithin } from '#base/paths'
-import { isArticle, isOutline, isPandocDocument } from '#formats/files'
+import { isOutline, isPandocDocument } from '#formats/files'
 import { findIncludedFile } from '../deck/include-lookup.ts'
-import { canBeLesson, createNotice, createWarning, listOriginals, listWithArticle } from './course-file.ts'
-import { findNameMatches } from './find-name-matches.ts'
+import { canBeLesson, createNotice, createWarning, isDraftFile, listOriginals, listWithArticle } from './course-file.ts'
 import { hasLessonName, hasSameName, isIndex, isWithdrawn, listCopiedNames } from './lesson-name.ts'
 import { hasDocumentExtension } from './list-documents.ts'
 import { readIncludes } from './read-includes.ts'
@@ -19,8 +18,6 @@ export interface Selection {
   problems: Problem[]
   /** Why the first of them isn't. */
   firstReason?: string
-  /** The published files that have a held-back lesson's name. */
-  doubtful: CourseFile[]
   includes: TracedInclude[]
   /** Returns the warnings about private text that an include publishes. */
   checkIncludes: () => Promise<Problem[]>
@@ -29,27 +26,23 @@ export interface Selection {
 export interface CourseFolder {
   /** The candidates, the articles that they cite, and the documents next to them. */
   documents: CourseFile[]
-  /** The documents in subfolders. */
-  nested: CourseFile[]
   /** The course's index.md. */
   index?: CourseFile
-  /** The candidates come from the list in index.md. */
-  hasList: boolean
 }
 
 interface Folder extends CourseFolder {
   includes: TracedInclude[]
 }
 
-const getDraft = ({ cited, draft = cited?.draft }: CourseFile) => (draft?.isCertain ? draft : undefined)
+const getDraft = (file: CourseFile) => listWithArticle(file).find(isDraftFile)?.draft
 const isSameFile = (a: CourseFile, b: CourseFile) =>
   a === b || (a.name === b.name && toFileKey(a.path) === toFileKey(b.path))
 
-/** In a list, `week1/slides.md` and `week2/slides.md` are two lessons. Another format or language is still a version. */
-function areSeparateLessons(a: CourseFile, b: CourseFile, { hasList }: Folder): boolean {
+/** `week1/slides.md` and `week2/slides.md` are two lessons. Another format or language is still a version. */
+function areSeparateLessons(a: CourseFile, b: CourseFile): boolean {
   const isApart = !isWithin(dirname(a.path), b.path) && !isWithin(dirname(b.path), a.path)
   const languages = new Set([a, b].flatMap(({ meta }) => meta?.language ?? []))
-  return hasList && isApart && hasSameName(a, b) && extname(a.path) === extname(b.path) && languages.size <= 1
+  return isApart && hasSameName(a, b) && extname(a.path) === extname(b.path) && languages.size <= 1
 }
 
 /** Whether a document is a lesson that was renamed to `_…`. */
@@ -71,14 +64,15 @@ function isWithdrawnOriginal(file: CourseFile, { documents, index }: Folder): bo
 
 /** Whether a document is a lesson that its author holds back: a draft, or a withdrawn one that nothing replaces. */
 function isHeldBack(file: CourseFile, folder: Folder): boolean {
-  if (canBeLesson(file)) return getDraft(file) !== undefined
+  // An unfinished outline says nothing about its article.
+  if (canBeLesson(file)) return isDraftFile(file.cited ?? file)
   const isReplacedBy = (other: CourseFile) =>
     hasLessonName(other.article) &&
     !isOutline(other.article) &&
     other.name === file.name &&
     other.language === file.language &&
     extname(other.path) === extname(file.path) &&
-    !areSeparateLessons(other, file, folder)
+    !areSeparateLessons(other, file)
   return isWithdrawnLesson(file, folder) && !folder.documents.some(isReplacedBy)
 }
 
@@ -86,7 +80,7 @@ function isHeldBack(file: CourseFile, folder: Folder): boolean {
 function isVersionOf(file: CourseFile, document: CourseFile, folder: Folder): boolean {
   const { documents, index } = folder
   const siblings = documents.filter(({ path }) => dirname(path) === dirname(file.path))
-  if (siblings.some(sibling => areSeparateLessons(sibling, document, folder))) return false
+  if (siblings.some(sibling => areSeparateLessons(sibling, document))) return false
 
   const hasName = listCopiedNames(file.article).includes(document.name)
   if (!hasName && !(file.language && file.number && file.number === document.number)) return false
@@ -100,31 +94,14 @@ function isVersionOf(file: CourseFile, document: CourseFile, folder: Folder): bo
 /** Explains why all of a file's text is private, if it is. */
 function explainDraft(file: CourseFile, folder: Folder, heldBack: CourseFile[]): string | undefined {
   const draft = getDraft(file)
-  if (draft) return `${file.cited?.article ?? 'it'} has ${draft.text}`
+  if (draft) return `${isDraftFile(file) ? 'it' : file.cited?.article} has ${draft.text}`
   for (const version of listWithArticle(file)) {
     const original = heldBack.find(other => other !== file && isVersionOf(version, other, folder))
     if (!original) continue
     const state = isWithdrawn(original.article) ? 'whose name holds it back' : 'which is a draft'
     return `it is a version of ${original.article}, ${state}. If it is another lesson, rename it`
   }
-  const hasName = ({ name }: CourseFile) => name === file.name
-  const lessons = folder.documents.filter(canBeLesson)
-  const moved = folder.nested.find(other => isArticle(other.path) && hasName(other) && other.language !== file.language)
-  if (!moved || listOriginals(lessons, folder.index).some(hasName)) return undefined
-  return `it translates ${moved.article}, which is in a subfolder. If it is another lesson, rename it`
-}
-
-/** Explains why an unnumbered file is a part of another document, if it is. */
-function explainPart(file: CourseFile, { includes, hasList }: Folder): string | undefined {
-  if (file.isNumbered || hasList) return undefined
-  const fix = 'To make it a lesson, number its name'
-  const own = includes.find(one => isSameFile(one.file, file) || (file.cited && isSameFile(one.file, file.cited)))
-  if (own) return `${own.owner.article} includes ${file.cited?.article ?? 'it'}. ${fix}`
-  const names = [file, file.cited ?? file].flatMap(({ article }) => listCopiedNames(article))
-  const other = includes.find(
-    one => !one.file.isNumbered && names.includes(one.file.name) && !names.includes(one.owner.name),
-  )
-  return other && `it is a version of ${other.file.article}, which ${other.owner.article} includes. ${fix}`
+  return undefined
 }
 
 /** Warns about a draft that public text includes, and about a lesson that only hidden text does. */
@@ -155,51 +132,18 @@ async function checkIncludes(
   })
 }
 
-/** Reports the lessons whose author may not expect them to be public. A list leaves no such doubt. */
-function checkGuesses(
-  published: CourseFile[],
-  drafts: CourseFile[],
-  folder: Folder,
-): Pick<Selection, 'problems' | 'doubtful'> {
-  if (folder.hasList) return { problems: [], doubtful: [] }
-
-  const publicFiles = published.flatMap(listWithArticle)
-  const isLesson = (file: CourseFile) => file.name !== '' && !isIndex(file.path) && !publicFiles.includes(file)
-  const isUnused = (file: CourseFile) => !folder.includes.some(include => isSameFile(include.file, file))
-  const wasLesson = ({ path, isNumbered }: CourseFile) => hasLessonName(path) || (isNumbered && isWithdrawn(path))
-  const nested = folder.nested.filter(file => wasLesson(file) && !isOutline(file.path) && isUnused(file))
-  const matches = findNameMatches(published, drafts.filter(isLesson), nested.filter(isLesson))
-  const problems = [...matches].map(([file, held]) => {
-    const message = `this file is published, but is named like ${held.article}, which is held back. List the lessons to publish in index.md`
-    return createWarning(file, 1, message, 'held-back-name')
-  })
-
-  for (const { article, path, cited } of published) {
-    if (!cited || (hasLessonName(cited.path) && toFileKey(dirname(cited.path)) === toFileKey(dirname(path)))) continue
-    const message = `this outline publishes all of ${cited.article}, in the reading view and the handouts`
-    problems.push(createNotice(article, message, 'source-published'))
-  }
-  return { problems, doubtful: [...matches.keys()] }
-}
-
 /**
  * @param candidates the files that could be lessons, with outlines in place of their articles
  * @param course the documents around them
  */
 export async function selectPublished(candidates: CourseFile[], course: CourseFolder): Promise<Selection> {
-  const { documents, nested } = course
-  const folder: Folder = {
-    ...course,
-    includes: await traceIncludes(
-      documents,
-      nested.filter(({ path }) => isArticle(path)),
-    ),
-  }
+  const { documents } = course
+  const folder: Folder = { ...course, includes: await traceIncludes(documents) }
   const heldBack = documents.filter(file => isHeldBack(file, folder))
   const reasons = new Map<CourseFile, string>()
   for (const file of candidates) {
     const reason = canBeLesson(file)
-      ? (explainDraft(file, folder, heldBack) ?? explainPart(file, folder))
+      ? explainDraft(file, folder, heldBack)
       : "its name isn't a lesson's. To publish it, rename it"
     if (reason) reasons.set(file, reason)
   }
@@ -233,12 +177,10 @@ export async function selectPublished(candidates: CourseFile[], course: CourseFo
       'lesson-skipped',
     ),
   )
-  const guesses = checkGuesses(published, documents.filter(isDraft), folder)
   const [first] = reasons
   return {
     published,
-    problems: [...notices, ...problems, ...guesses.problems],
-    doubtful: guesses.doubtful,
+    problems: [...notices, ...problems],
     includes: folder.includes,
     checkIncludes: checkAllIncludes,
     firstReason: first && `${first[0].article} is skipped, because ${first[1]}`,

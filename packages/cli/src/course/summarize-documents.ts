@@ -45,8 +45,9 @@ export async function summarizeDocuments(
   const lines: string[] = []
   const publicPaths = new Set(lessons.map(({ path }) => resolveRealPath(path)))
   for (const lesson of lessons) {
-    const found = await Promise.all(listWithArticle(lesson).map(file => listIncludedDocuments(file, includes)))
-    const parts = [lesson.cited ?? [], ...found.map(({ inText }) => inText)].flat()
+    const sources = lesson.publishesSource ? listWithArticle(lesson) : [lesson]
+    const found = await Promise.all(sources.map(file => listIncludedDocuments(file, includes)))
+    const parts = [sources.slice(1), ...found.map(({ inText }) => inText)].flat()
     for (const file of new Set([...parts, ...found.flatMap(({ inNotes }) => inNotes)])) {
       const label = parts.includes(file) ? 'Included' : 'Included only with --notes'
       lines.push(`${label}: ${file.article}, in ${lesson.article}`)

@@ -18,29 +18,19 @@ export interface TracedInclude {
 /** A path that differs only in letter case names the same file on macOS and Windows. */
 export const toFileKey = (path: string): string => resolveRealPath(path).normalize('NFC').toLowerCase()
 
-/**
- * Follows the includes of all documents. One that is outside the list is read, and followed too.
- * @param documents those of the course's folder
- * @param nested those of its subfolders, which matter only if they include one of the former
- */
-export async function traceIncludes(
-  documents: readonly CourseFile[],
-  nested: readonly CourseFile[],
-): Promise<TracedInclude[]> {
+/** Follows the includes of all documents. One that is outside the list is read, and followed too. */
+export async function traceIncludes(documents: readonly CourseFile[]): Promise<TracedInclude[]> {
   const known = new Map(documents.map(file => [toFileKey(file.path), file]))
   const includes: TracedInclude[] = []
-  for (const owner of [...documents, ...nested].filter(({ namedFiles }) => namedFiles.length > 0)) {
+  for (const owner of documents.filter(({ namedFiles }) => namedFiles.length > 0)) {
     const site = createSiteResolver(owner.path)
     const folder = dirname(owner.path)
-    const isNested = nested.includes(owner)
     const seen = new Set([owner])
     const pending = owner.namedFiles.map(named => ({ ...named, parent: owner }))
     for (const { address, line, parent } of pending) {
       const written = decodeUrl(address).replaceAll('\\', '/')
       // Podium resolves a nested include from the article, and other tools from the file that has it.
       const urls = new Set([address, written, relative(folder, resolve(dirname(parent.path), written))])
-      // A lesson that was moved still names the files that it left behind.
-      if (isNested && !site.findInProject(written)) urls.add(`../${written}`)
       for (const url of urls) {
         const path = site.findInProject(url)
         const key = toFileKey(path ?? resolve(folder, url))
@@ -51,7 +41,7 @@ export async function traceIncludes(
         const file = known.get(key)
         if (!file || seen.has(file)) continue
         seen.add(file)
-        if (!isNested || documents.includes(file)) includes.push({ owner, file, line, address })
+        includes.push({ owner, file, line, address })
         pending.push(...file.namedFiles.map(named => ({ address: named.address, line, parent: file })))
       }
     }

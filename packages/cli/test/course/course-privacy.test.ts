@@ -18,20 +18,18 @@ const hide = (text: string) => `Text.\n\n## Answers\n\n<!-- slide: hide -->\n\n$
 const SOLUTIONS = '# ZQ solutions\n\nZQ is the answer.\n'
 const DRAFT = createLesson('ZQ exam.', 'draft: true')
 
-/** `pattern` stands for a shell pattern. Without it, the folder is passed */
-async function select(files: Files, pattern?: RegExp) {
+/** `pattern` stands for a shell pattern. */
+async function select(files: Files, pattern = /\.\w+$/) {
   const folder = createProject({ '0-a.md': createLesson(), ...files })
   if ('4-exam.docx' in files)
     writeFileSync(join(folder, '4-exam.docx'), readFileSync('tests/fixtures/word/private.docx'))
-  const paths = pattern ? readdirSync(folder).flatMap(name => (pattern.test(name) ? join(folder, name) : [])) : [folder]
+  const paths = readdirSync(folder).flatMap(name => (pattern.test(name) ? join(folder, name) : []))
   const { lessons, reportIncludes, ...course } = await listLessons(paths)
   const problems = [...(await reportIncludes()).problems, ...course.problems]
   const format = (severity: string) =>
-    problems
-      .filter(({ code }) => code !== 'lesson-list')
-      .flatMap(one => (one.severity === severity ? `${basename(one.file!)}:${one.line} ${one.code}` : []))
+    problems.flatMap(one => (one.severity === severity ? `${basename(one.file!)}:${one.line} ${one.code}` : []))
   return {
-    published: lessons.slice(1).map(({ article }) => basename(article)),
+    published: lessons.map(({ article }) => basename(article)).filter(name => name !== '0-a.md'),
     warnings: format('warning'),
     notices: format('notice'),
   }
@@ -71,23 +69,26 @@ const INCLUDES = [
   '{{#include parts/all.md}}',
 ]
 
-describe('an unnumbered file that an include names', () => {
+describe('a file that an include names', () => {
   const others = { 'solutions.md': SOLUTIONS, 'parts/all.md': '%% {{#include ../solutions.md}} %%' }
 
-  it.each(INCLUDES)('is no lesson: %j', async include => {
-    for (const text of [include, `<!-- ${include} -->`, `Text. %% ${include} %%`, `{{/* ${include} */}}`]) {
+  it.each(INCLUDES)('is a leak if the include is hidden and a shell pattern names the file: %j', async include => {
+    for (const text of [`<!-- ${include} -->`, `%%\n${include}\n%%`, `{{/* ${include} */}}`]) {
       const lesson = `\uFEFF${createLesson(text).replaceAll('\n', '\r\n')}`
-      expect
-        .soft(await select({ '1-lab.md': lesson, ...others }), text)
-        .toEqual({ published: ['1-lab.md'], warnings: [], notices: ['solutions.md:1 lesson-skipped'] })
+      const { warnings } = await select({ '1-lab.md': lesson, ...others })
+      expect.soft(warnings, text).toEqual([expect.stringMatching(/^1-lab\.md:\d+ not-hidden$/)])
     }
   })
 
   it.each(Object.entries(BLOCK_MARKERS))(
-    'is in no deck, and a numbered one gets a warning, under %s',
+    'is in no deck, and is a leak as a lesson, under %s',
     async (_, { template, isNote }) => {
       const lesson = (name: string) => createLesson(`Text.\n\n${fill(template, `{{#include ${name}}}`)}`)
-      const folder = createProject({ '1-lab.md': lesson('solutions.md'), 'solutions.md': SOLUTIONS })
+      const folder = createProject({
+        'index.md': '---\nlessons: [1-lab.md]\n---\n',
+        '1-lab.md': lesson('solutions.md'),
+        'solutions.md': SOLUTIONS,
+      })
       const { decks } = await compileCourse([folder], { outDir: join(folder, 'out'), check: true })
       expect(decks.map(({ lesson }) => lesson.folder)).toEqual(['lab/'])
       if (!isNote) expect(decks[0]!.text).not.toContain('ZQ')
@@ -102,19 +103,10 @@ describe('an unnumbered file that an include names', () => {
     ['a draft', { '1-lab.md': createLesson('{{#include solutions.md}}', 'draft: true') }],
     ['an invalid draft', { '1-lab.md': createLesson('{{#include solutions.md}}', 'draft: true\ntags: [') }],
     ['a renamed lesson', { '_1-lab.md': createLesson(hide('{{#include solutions.md}}')) }],
-    ['an exam', { 'exams/final.md': '{{#include ../solutions.md}}' }],
-    ['a moved lesson', { 'old/1-lab.md': hide('{{#include solutions.md}}'), '1-lab.fr.md': 'ZQ' }],
-    ['the index', { 'index.md': createLesson('<!-- {{#include solutions.md}} -->') }],
     ['a skipped cell', { '_1-lab.ipynb': createNotebook('{% include "solutions.md" %}', { tags: ['solution'] }) }],
-    ['LaTeX', { '_1-lab.tex': '% \\input{solutions}', 'solutions.tex': 'ZQ' }],
-  ])('is no lesson, and neither are its versions, if the include is in %s', async (_, files) => {
-    const versions = {
-      'solutions.md': SOLUTIONS,
-      'solutions.fr.md': SOLUTIONS,
-      'Solutions copy.ipynb': createNotebook(SOLUTIONS),
-      'talk.outline.md': createOutline('solutions.md'),
-    }
-    expect((await select({ ...files, ...versions })).published).toEqual([])
+  ])('is a leak as a lesson, if the include is in %s', async (_, files) => {
+    const { warnings } = await select({ ...files, 'solutions.md': SOLUTIONS })
+    expect(warnings).toEqual([expect.stringMatching(/1-lab\.\w+:\w+ not-hidden$/)])
   })
 
   it.each([

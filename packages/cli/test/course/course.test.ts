@@ -6,27 +6,30 @@ import { parseLessonName } from '../../src/course/lesson-name.ts'
 import { formatError } from '../../src/log/format-error.ts'
 import { hasKnownInputs } from '../../src/site/deck-inputs.ts'
 import { createProject } from '../run-podium.ts'
+import { pasteLessonList } from './paste-lesson-list.ts'
 
 const createLesson = (title: string, body = 'Text.', frontmatter = 'lang: en') =>
   `---\n${frontmatter}\n---\n\n# ${title}\n\n## Start\n\n${body}\n`
 const LOGO = '<svg xmlns="http://www.w3.org/2000/svg" width="20" height="10"><path d="M0 0h20v10H0z"/></svg>'
 
-async function compileFolder(files: Record<string, string>, names = ['']) {
+/** Without `names`, the folder is passed, with the list that Podium suggests. */
+async function compileFolder(files: Record<string, string>, names?: string[]) {
   const folder = join(
     createProject(Object.fromEntries(Object.entries(files).map(([name, text]) => [`lessons/${name}`, text]))),
     'lessons',
   )
+  if (!names) await pasteLessonList(folder)
   const compiled = await compileCourse(
-    names.map(name => join(folder, name)),
+    (names ?? ['']).map(name => join(folder, name)),
     { outDir: `${folder}-decks` },
   )
   return {
     ...compiled,
     folders: compiled.decks.map(({ lesson }) => lesson.folder),
     texts: compiled.decks.map(({ entry }) => readFileSync(entry, 'utf8')),
-    messages: [...compiled.problems, ...compiled.decks.flatMap(deck => deck.problems)]
-      .filter(({ code }) => code !== 'lesson-list')
-      .map(({ file, code }) => `${basename(file ?? '')} ${code}`),
+    messages: [...compiled.problems, ...compiled.decks.flatMap(deck => deck.problems)].map(
+      ({ file, code }) => `${basename(file ?? '')} ${code}`,
+    ),
   }
 }
 
@@ -90,17 +93,16 @@ describe('the lessons of a folder', () => {
 
   it('keep the order of the command line, which may come from a shell pattern', async () => {
     const files = {
-      'b.md': createLesson('B', '{{#include answers.md}}'),
+      'b.md': createLesson('B'),
       'a.md': createLesson('A'),
       'exam.md': createLesson('Secret', 'Text.', 'draft: true'),
       '_index.md': createLesson('Secret'),
       'README.md': createLesson('Secret'),
-      'answers.md': 'It is 42.',
     }
     const { folders, messages, course } = await compileFolder(files, Object.keys(files))
     expect(folders).toEqual(['b/', 'a/'])
     expect(course).toMatchObject([{ title: 'lessons' }])
-    expect(messages).toEqual(['exam.md', '_index.md', 'README.md', 'answers.md'].map(name => `${name} lesson-skipped`))
+    expect(messages).toEqual(['exam.md', '_index.md', 'README.md'].map(name => `${name} lesson-skipped`))
   })
 
   const DRAFT = createLesson('Secret', 'Text.', 'draft: true')
@@ -129,7 +131,8 @@ describe('the lessons of a folder', () => {
       ['2-b.fr.outline.md', '2-b.md'],
     ],
   ])('leave out %s', async (_, files, skipped) => {
-    const { folders, messages, errors } = await compileFolder({ '1-a.md': createLesson('A'), ...files })
+    const all = { '1-a.md': createLesson('A'), ...files }
+    const { folders, messages, errors } = await compileFolder(all, Object.keys(all).sort())
     expect({ folders, errors }).toEqual({ folders: ['a/'], errors: [] })
     expect(messages).toEqual(skipped.map(name => `${name} lesson-skipped`))
   })
@@ -155,7 +158,10 @@ describe('the lessons of a folder', () => {
       'answers.md': 'It is 42.',
     })
     expect({ folders, errors }).toEqual({ folders: ['a/'], errors: [] })
-    expect(messages).toEqual(['2-b.outline.md lesson-skipped', 'answers.md lesson-skipped', '1-a.md broken-link'])
+    expect(messages).toEqual([
+      ...['2-b.md', '2-b.outline.md', 'answers.md'].map(name => `${name} lesson-skipped`),
+      '1-a.md broken-link',
+    ])
   })
 
   it.each([
@@ -204,7 +210,7 @@ describe('a link to another lesson', () => {
       '1-a.md': createLesson('A', '[Lifetime](2-cache.md#durée-de-vie)'),
       '2-cache.md': CACHE,
       '2-cache.outline.md':
-        '---\nsource: 2-cache.md\ndraft: true\n---\n\n## Entries expire\n\n<!-- from: "Entries expire." -->\n\n## It lives for an hour\n\n<!-- from: "An entry lives" -->\n',
+        '---\nsource: 2-cache.md\ndraft: true\npublished: false\n---\n\n## Entries expire\n\n<!-- from: "Entries expire." -->\n\n## It lives for an hour\n\n<!-- from: "An entry lives" -->\n',
     })
     expect(folders).toEqual(['a/', 'cache/'])
     expect(texts[0]).toContain('href="../cache/#/it-lives-for-an-hour"')

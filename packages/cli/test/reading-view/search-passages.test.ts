@@ -17,7 +17,7 @@ const createDrawing = (first: string, second: string) =>
 /** The first file is the lesson. */
 async function readIndex(files: Record<string, string>) {
   const folder = createProject({ ...files, 'zq.drawing.svg': createDrawing('ZQ one', 'ZQ two') })
-  const deck = await compileArticle(join(folder, Object.keys(files)[0]!), { outDir: join(folder, 'out') })
+  const deck = await compileArticle(join(folder, Object.keys(files)[0]!), { allowLeaks: true, outDir: join(folder, 'out') })
   return listSearchPassages(await prepareDeckReading(deck, { links: {} }))
 }
 
@@ -58,7 +58,7 @@ it('keeps the clicks of a diagram whose opening step has no caption', () => {
 it('lists the titles of an outline’s slides, without hidden ones and notes', async () => {
   const from = '<!-- from: "They build with wax" -->'
   const index = await readIndex({
-    'bees.outline.md': `---\nsource: bees.md\n---\n\n## Wax is soft\n${from}\n\nSoft.\n\n<!-- note: ZQ -->
+    'bees.outline.md': `---\nsource: bees.md\npublishSource: true\n---\n\n## Wax is soft\n${from}\n\nSoft.\n\n<!-- note: ZQ -->
 
 ## ZQ exam\n${from}\n<!-- slide: hide -->\n\n![ZQ](zq.drawing.svg)\n\n## C++ has <none>\n<!-- from: none -->\n\nNone.`,
     'bees.md': '# Bees\n\n## Flight\n\nThey fly.\n\n## Combs\n\nThey build with wax.',
@@ -94,6 +94,7 @@ it.each(Object.entries(BLOCK_MARKERS))(
 
 it('has nothing of an unpublished lesson', async () => {
   const folder = createProject({
+    'index.md': '---\nlessons: [1-wax.md, 2-exam.md]\n---\n',
     '1-wax.md': '---\nlang: en\n---\n\n## Wax\n\nBees build.',
     '2-exam.md': '---\ndraft: true\n---\n\n## ZQ exam\n\nZQ.',
   })
@@ -105,7 +106,7 @@ it('has nothing of an unpublished lesson', async () => {
 it('leads from the drawing of an outline to its slide, and has no answer of its quiz', async () => {
   const from = '<!-- from: "They build with wax" -->'
   const index = await readIndex({
-    'bees.outline.md': `---\nsource: bees.md\n---\n\n## Combs fill\n${from}\n\n![A comb](comb.drawing.svg)
+    'bees.outline.md': `---\nsource: bees.md\npublishSource: true\n---\n\n## Combs fill\n${from}\n\n![A comb](comb.drawing.svg)
 
 ## What is it made of?\n${from}\n\n- [ ] Mud\n- [x] Wax\n\n<!-- answer: ZQ -->`,
     'bees.md': '# Bees\n\n## Combs\n\nThey build with wax.\n\nIt melts.',

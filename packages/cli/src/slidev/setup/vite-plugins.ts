@@ -15,6 +15,7 @@ import { createEscapePathsPlugins } from '../escape-paths.ts'
 import { createShowDrawnFencesPlugin } from '../fences/show-drawn-fences.ts'
 import { createFirstSlidePlugins } from '../first-slide-plugins.ts'
 import { createGuardPlugin } from '../guard/plugin.ts'
+import { createServedFilesPlugin } from '../guard/served-files.ts'
 import { createHoldExportPlugin } from '../hold-export.ts'
 import { createIconLicensePlugin } from '../icon-license-plugin.ts'
 import { createImportComponentsPlugin } from '../import-components.ts'
@@ -67,6 +68,7 @@ async function createPlugins(options: ResolvedSlidevOptions): Promise<PluginOpti
     createTranslateControlsPlugin(options),
     createFirstSlidePlugins(options),
     createGuardPlugin(options),
+    createServedFilesPlugin(options),
     createDownloadsPlugin(options),
     createReconnectPlugin(),
     createLoadingScreenPlugin(options),

@@ -98,6 +98,8 @@ export default defineConfig({
     testTimeout: 120_000,
     hookTimeout: 120_000,
     expect: { poll: { timeout: 60_000 } },
+    // Whether this notice appears depends on the user, the system and the cache.
+    env: { PODIUM_SANDBOX_NOTICE: '0' },
     tags: [{ name: 'slow', description: 'Skipped by `npm test`, and run by `npm run test:integration`.' }],
     slowTestThreshold: 5_000,
     server: { deps: { external: getExternalizedSources() } },

@@ -8,8 +8,17 @@ import { stripVTControlCharacters } from 'node:util'
 import { chromium } from 'playwright-core'
 import { UserError } from '#base/errors'
 import { logProgress } from '../log/log.ts'
-import { describeBrokenBrowser, findChromium, forgetChromium, formatLaunchFailure } from '../slidev/find-chromium.ts'
+import {
+  BrokenBrowserError,
+  describeBrokenBrowser,
+  findChromium,
+  forgetChromium,
+  formatLaunchFailure,
+} from '../slidev/find-chromium.ts'
+import { getBrowserEnv } from './browser-env.ts'
 import { CHROMIUM_FLAGS } from './chromium-flags.ts'
+import { canInstallBrowser } from './install-policy.ts'
+import { launchWithSandbox } from './sandbox.ts'
 
 const INSTALL_HINT = 'install Chromium or Chrome, or set PODIUM_CHROMIUM to the path of one'
 const REPAIR_HINT = 'Repair it, or set PODIUM_CHROMIUM to the path of another browser'
@@ -47,23 +56,30 @@ function installWithPlaywright(): boolean {
   return tryCommand(process.execPath, [cli, 'install', 'chromium'], { PLAYWRIGHT_DOWNLOAD_CONNECTION_TIMEOUT: '20000' })
 }
 
+function assertNoBrokenBrowser(): void {
+  const broken = describeBrokenBrowser()
+  if (broken) throw new BrokenBrowserError(`${broken}. ${REPAIR_HINT}`)
+}
+
 /**
  * Like {@link findChromium}, but installs a browser if there is none: with apt as root on Debian, and otherwise, or if
  * that fails, with Playwright.
- * @throws UserError if the installation fails
+ * @throws UserError if the installed browser doesn't start, or if the installation fails or is forbidden
  */
 export async function ensureChromium(): Promise<string> {
   const existing = findChromium()
   if (existing) return existing
 
-  logProgress(`${describeBrokenBrowser() ?? 'Chromium or Chrome not found'}. Installing Chromium...`)
+  assertNoBrokenBrowser()
+  if (!canInstallBrowser()) throw new UserError(`Chromium or Chrome not found: ${INSTALL_HINT}`)
+
+  logProgress('Chromium or Chrome not found. Installing Chromium...')
   const installed =
     (isDebianAsRoot() && installWithApt() ? findChromium() : undefined) ??
     (installWithPlaywright() ? findChromium() : undefined)
   if (installed) return installed
 
-  const broken = describeBrokenBrowser()
-  if (broken) throw new UserError(`${broken}. ${REPAIR_HINT}`)
+  assertNoBrokenBrowser()
   throw new UserError(`Chromium or Chrome not found, and the automatic installation failed: ${INSTALL_HINT}`)
 }
 
@@ -72,31 +88,27 @@ function createLaunchError(path: string, cause: Error): UserError {
   const lines = [...new Set(log.match(RE_BROWSER_ERROR))]
   // Harmless errors come before a fatal one, and a stack trace after it.
   const reason = lines.find(line => line.includes('FATAL')) ?? (lines.slice(-3).join(' ') || log.split('\n')[0]!)
-  return new UserError(`${formatLaunchFailure(path, reason)}. ${REPAIR_HINT}`, { cause })
+  return new BrokenBrowserError(`${formatLaunchFailure(path, reason)}. ${REPAIR_HINT}`, { cause })
 }
 
-/**
- * Launches a headless browser without background requests: no component updates, field trials or first-run pages.
- * Playwright disables the sandbox by default, which root and containers need.
- */
+/** Launches a headless browser without background requests: no component updates, field trials or first-run pages. */
 export async function launchChromium(options: LaunchOptions = {}): Promise<Browser> {
   if (options.executablePath === undefined) {
     const executablePath = await ensureChromium()
     return launchChromium({ ...options, executablePath }).catch(async error => {
       // The browser may have broken since it was checked, and there may be another.
       forgetChromium()
-      const other = await ensureChromium()
-      if (other === executablePath) throw error
+      const other = findChromium()
+      if (!other || other === executablePath) throw error
       return launchChromium({ ...options, executablePath: other })
     })
   }
 
   const path = options.executablePath
-  const launch = chromium.launch({
-    ...options,
-    args: [...CHROMIUM_FLAGS, ...(options.args ?? [])],
-  })
-  return launch.catch(error => {
+  const args = [...CHROMIUM_FLAGS, ...(options.args ?? [])]
+  const launch = (chromiumSandbox: boolean) =>
+    chromium.launch({ env: getBrowserEnv(), ...options, args, chromiumSandbox })
+  return launchWithSandbox(path, launch).catch(error => {
     throw createLaunchError(path, error)
   })
 }

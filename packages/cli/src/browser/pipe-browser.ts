@@ -10,8 +10,10 @@ import { Readable, Writable } from 'node:stream'
 import { Connection } from 'puppeteer-core/internal/cdp/Connection.js'
 import { PipeTransport } from 'puppeteer-core/internal/node/PipeTransport.js'
 import { findChromium } from '../slidev/find-chromium.ts'
+import { getBrowserEnv } from './browser-env.ts'
 import { CHROMIUM_FLAGS, PLAYWRIGHT_FLAGS } from './chromium-flags.ts'
 import { PipePage } from './pipe-page.ts'
+import { canUseSandbox, reportMissingSandbox } from './sandbox.ts'
 
 export interface PipeBrowser {
   /** Rejects if the browser has failed to start, or has exited. */
@@ -39,7 +41,11 @@ async function openPage(connection: Connection, options: BrowserContextOptions):
 export function launchPipeBrowser(path = findChromium()): PipeBrowser | undefined {
   if (!path) return undefined
   const profile = mkdtempSync(join(tmpdir(), 'profile-'))
-  const child = spawn(path, [...PLAYWRIGHT_FLAGS, ...CHROMIUM_FLAGS, `--user-data-dir=${profile}`], {
+  // If the sandbox fails, so does the first page. `launchChromium` then takes over, and remembers the failure.
+  const hasSandbox = canUseSandbox(path)
+  const flags = [...PLAYWRIGHT_FLAGS, ...CHROMIUM_FLAGS, ...(hasSandbox ? [] : ['--no-sandbox'])]
+  const child = spawn(path, [...flags, `--user-data-dir=${profile}`], {
+    env: getBrowserEnv(),
     stdio: ['ignore', 'ignore', 'ignore', 'pipe', 'pipe'],
     // In a process group of its own, so that one signal ends its helper processes too.
     detached: true,
@@ -66,7 +72,11 @@ export function launchPipeBrowser(path = findChromium()): PipeBrowser | undefine
   })
 
   return {
-    newPage: options => openPage(connection, options),
+    async newPage(options) {
+      const page = await openPage(connection, options)
+      if (!hasSandbox) reportMissingSandbox(path)
+      return page
+    },
     close() {
       // The profile is thrown away, so a graceful shutdown has nothing to save.
       if (child.exitCode === null && child.signalCode === null) kill()

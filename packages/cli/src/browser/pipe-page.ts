@@ -25,6 +25,11 @@ const RETRY_DELAY_MS = 1_000
 /** The error's name before its message, and its stack after it. */
 const RE_NAME_AND_STACK = /^\w*Error: |\n {4}at .*/g
 
+/** Pages that share a process share its locale, and only the first can set it. */
+function rethrowUnlessLocaleIsSet(error: Error): void {
+  if (!error.message.includes('Another locale override is already in effect')) throw error
+}
+
 /** Runs in the page. */
 async function waitForAttribute(name: string): Promise<void> {
   const waitForChange = (node: Node, options: MutationObserverInit) =>
@@ -90,7 +95,7 @@ export class PipePage extends EventEmitter implements PrintPage, DiagramPage {
       this.send('Page.setFontFamilies', { fontFamilies: FONT_FAMILIES }),
       this.send('Page.addScriptToEvaluateOnNewDocument', { source: BLOCK_SERVICE_WORKERS }),
       this.send('Emulation.setFocusEmulationEnabled', { enabled: true }),
-      this.send('Emulation.setLocaleOverride', { locale: 'en-US' }),
+      this.send('Emulation.setLocaleOverride', { locale: 'en-US' }).catch(rethrowUnlessLocaleIsSet),
       this.send('Emulation.setDeviceMetricsOverride', screen),
       this.send('Emulation.setEmulatedMedia', { media: 'screen', features }),
       offline && this.send('Network.emulateNetworkConditions', network),

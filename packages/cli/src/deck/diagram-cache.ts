@@ -7,6 +7,7 @@ import process from 'node:process'
 import { hashContent, pruneCache, readCache, touchCache, writeCache } from '#base/cache'
 import { getFontStamp, getPathStamp } from '../browser/environment-stamp.ts'
 import { withAnyPage } from '../browser/shared-browser.ts'
+import { TimeoutError, withTimeout } from '../browser/timeout.ts'
 import { getInstallationHash } from '../installation-hash.ts'
 import { formatCount } from '../log/log.ts'
 import { withProgress } from '../log/progress.ts'
@@ -25,6 +26,7 @@ interface CacheEntry {
 }
 
 const FOLDER = 'diagrams'
+const TIMEOUT_SECONDS = 120
 
 /** An error that Mermaid threw in the page. Others, such as a crashed browser, may not happen again. */
 const RE_PAGE_ERROR = /^page\.evaluate: \w*Error: /
@@ -75,29 +77,40 @@ export async function renderWithCache<T, Input>(
     return true
   }
 
-  async function renderAll(missing: string[], page: DiagramPage, setStatus: (status: string) => void): Promise<void> {
+  const pending = [...new Set(sources)].filter(source => !loadResult(source))
+  const total = pending.length
+
+  /** Stops after a time-out, because that diagram keeps the page busy. */
+  async function renderPending(page: DiagramPage, setStatus: (status: string) => void): Promise<void> {
     const { preparePage } = await import('#diagrams/browser')
-    await preparePage(page)
+    await withTimeout(preparePage(page), TIMEOUT_SECONDS, 'loading Mermaid', 'Try again when the machine is less busy')
     const browser = findChromium() ?? ''
-    for (const [index, source] of missing.entries()) {
-      const result = await render(page, source, inputs?.get(source)).then(
-        (value): RenderResult<T> => ({ value }),
-        (error: Error): RenderResult<T> => ({ error: error.message }),
-      )
+
+    let isPageBusy = false
+    while (pending.length > 0 && !isPageBusy) {
+      const source = pending.shift()!
+      const rendering = render(page, source, inputs?.get(source))
+      let result: RenderResult<T>
+      try {
+        result = { value: await withTimeout(rendering, TIMEOUT_SECONDS, 'its layout', 'Split it, or use fewer edges') }
+      } catch (error) {
+        result = { error: (error as Error).message }
+        isPageBusy = error instanceof TimeoutError
+      }
+
       results.set(getKey(source), result)
       if (isRepeatable(result))
         writeCache(getKey(source), hashEntry(describe(source), { browser, result }), { browser, result })
-      setStatus(`${index + 1} of ${missing.length}`)
+      setStatus(`${total - pending.length} of ${total}`)
     }
-    pruneCache(FOLDER)
   }
 
-  const missing = [...new Set(sources)].filter(source => !loadResult(source))
-  if (missing.length > 0) {
-    await withProgress(`Rendering ${formatCount(missing.length, 'diagram')}`, setStatus =>
+  if (total > 0) {
+    await withProgress(`Rendering ${formatCount(total, 'diagram')}`, async setStatus => {
       // Offline, so that a diagram can't fetch anything.
-      withAnyPage({ offline: true }, page => renderAll(missing, page, setStatus)),
-    )
+      while (pending.length > 0) await withAnyPage({ offline: true }, page => renderPending(page, setStatus))
+    })
+    pruneCache(FOLDER)
   }
   return new Map(sources.map(source => [source, results.get(getKey(source)) as RenderResult<T>]))
 }

@@ -30,7 +30,12 @@ const APPLICATIONS: Record<string, string[]> = {
 
 const MAX_REASON_LENGTH = 500
 const RE_SPACES = /\s+/g
+/** Ubuntu's chromium-browser is only a launcher, until the snap is installed. */
+const RE_MISSING_SNAP = /snap install chromium/
 const RE_FULL_STOP = /\.$/
+
+/** A browser is installed, but doesn't start. */
+export class BrokenBrowserError extends UserError {}
 
 let cachedPath: string | undefined
 let hasLaunchFailed = false
@@ -55,7 +60,8 @@ function canLaunch(path: string): boolean {
     timeout: 20_000,
   })
   if (status === 0) writeCache(CACHE_KEY, stamp, true)
-  else failures.set(path, error?.message ?? (stderr.trim() || stdout.trim() || signal || `exit code ${status}`))
+  const reason = error?.message ?? (stderr.trim() || stdout.trim() || signal || `exit code ${status}`)
+  if (status !== 0 && !RE_MISSING_SNAP.test(reason)) failures.set(path, reason)
   return status === 0
 }
 
@@ -111,7 +117,7 @@ export function findChromium(): string | undefined {
   if (configuredPath) {
     if (canLaunch(configuredPath)) return configuredPath
     const problem = describeBrokenBrowser() ?? `${configuredPath} is not a working browser`
-    throw new UserError(`PODIUM_CHROMIUM: ${problem}. Fix the path or unset the variable`)
+    throw new BrokenBrowserError(`PODIUM_CHROMIUM: ${problem}. Fix the path or unset the variable`)
   }
   return (cachedPath ??= listCandidatePaths().find(canLaunch))
 }

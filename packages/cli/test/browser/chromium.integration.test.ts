@@ -6,6 +6,7 @@ import process from 'node:process'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { launchChromium } from '../../src/browser/chromium.ts'
 import { projectRoot } from '../../src/log/run-command.ts'
+import { SOURCE_CLI } from '../run-podium.ts'
 
 let folder: string
 
@@ -23,20 +24,23 @@ const FINDER = `
   import { runAndReport } from './packages/cli/src/log/run-command.ts'
   await runAndReport(async () => console.log(await ensureChromium()))`
 
-/** Runs `ensureChromium` with only the test folder on PATH. */
+/** Has only the test folder on PATH. */
+function getIsolatedEnv(): NodeJS.ProcessEnv {
+  return {
+    NODE_OPTIONS: process.env.NODE_OPTIONS,
+    HOME: folder,
+    PLAYWRIGHT_BROWSERS_PATH: join(folder, 'none'),
+    // The download fails without opening a connection.
+    PLAYWRIGHT_DOWNLOAD_HOST: 'not-a-url',
+    PATH: folder,
+  }
+}
+
 function runFinder(environment: NodeJS.ProcessEnv) {
   const result = spawnSync(process.execPath, ['--input-type=module', '-e', FINDER], {
     cwd: projectRoot,
     encoding: 'utf8',
-    env: {
-      NODE_OPTIONS: process.env.NODE_OPTIONS,
-      HOME: folder,
-      PLAYWRIGHT_BROWSERS_PATH: join(folder, 'none'),
-      // The download fails without opening a connection.
-      PLAYWRIGHT_DOWNLOAD_HOST: 'not-a-url',
-      PATH: folder,
-      ...environment,
-    },
+    env: { ...getIsolatedEnv(), ...environment },
   })
   return { code: result.status, output: result.stdout.trim(), error: result.stderr.trim().split('\n').at(-1) }
 }
@@ -74,6 +78,26 @@ describe.skipIf(process.platform === 'win32')('finding a browser (needs Linux or
     const failure = { code: 1, error: expect.stringContaining(`${path} failed to start: libnss3.so: no such file. `) }
     expect(runFinder({})).toMatchObject(failure)
     expect(runFinder({ PODIUM_CHROMIUM: path })).toMatchObject(failure)
+  })
+
+  it.skipIf(process.platform === 'darwin').each([
+    [
+      'a broken browser',
+      BROKEN_BROWSER,
+      1,
+      /^error: .*chromium failed to start: libnss3\.so: no such file\. Repair.*\n$/,
+    ],
+    ['no browser', undefined, 0, /^a\.md:\d+: warning: .*Chromium or Chrome not found: install.*\n$/],
+  ])('installs nothing for check with %s (needs Linux)', async (_, script, status, message) => {
+    if (script) await writeFile(join(folder, 'chromium'), script, { mode: 0o755 })
+    await writeFile(join(folder, 'a.md'), '---\nlang: en\n---\n\n## A\n\n```mermaid\nflowchart LR\n  a --> b\n```\n')
+    const env = { ...getIsolatedEnv(), PODIUM_CACHE: join(folder, 'cache') }
+    const result = spawnSync(process.execPath, [SOURCE_CLI, 'check', 'a.md', '--quiet'], {
+      cwd: folder,
+      encoding: 'utf8',
+      env,
+    })
+    expect(result).toMatchObject({ status, stderr: expect.stringMatching(message) })
   })
 
   it('reports the error of a browser that crashes at launch', async () => {

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import { expect, it, vi } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 
 vi.mock('../../src/browser/shared-browser.ts', () => ({ withAnyPage: (_: unknown, work: () => unknown) => work() }))
 vi.mock('../../src/slidev/find-chromium.ts', () => ({ findChromium: () => '' }))
@@ -16,4 +16,22 @@ it('renders a diagram again after the browser crashed, but not after a syntax er
   const source = randomUUID()
   for (let save = 0; save < 3; save++) await renderWithCache('test', [source], render)
   expect(render).toHaveBeenCalledTimes(2)
+})
+
+it('gives up on a diagram that never finishes, and renders the next one', async () => {
+  const path = '../../src/deck/diagram-cache.ts?mocked'
+  const { renderWithCache } = (await import(path)) as typeof import('../../src/deck/diagram-cache.ts')
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+  onTestFinished(() => void vi.useRealTimers())
+
+  const render = vi.fn<() => Promise<string>>().mockResolvedValue('<svg/>')
+  render.mockImplementationOnce(() => {
+    setImmediate(() => vi.advanceTimersByTime(120_000))
+    return new Promise(() => {})
+  })
+  const results = await renderWithCache('test', [randomUUID(), randomUUID()], render)
+  expect([...results.values()]).toEqual([
+    { error: expect.stringContaining('more than 120 seconds') },
+    { value: '<svg/>' },
+  ])
 })

@@ -14,6 +14,7 @@ import { findMissingFont, formatMissingFontWarning, PROGRESS_MESSAGE, STATE_ATTR
 import { withIdleTimeout } from '../../browser/idle-timeout.ts'
 import { openPipePage, withPage } from '../../browser/shared-browser.ts'
 import { gotoWithRetry } from '../../browser/survive-network-change.ts'
+import { withPrintTimeout } from '../../browser/timeout.ts'
 import { formatCount, logWarning } from '../../log/log.ts'
 import { writeAtomically } from '../../safe-write/atomic-write.ts'
 import { withIsolatedTmpdir } from '../../safe-write/temporary-folder.ts'
@@ -195,7 +196,8 @@ function openPrintView<T>(
   work: (view: PrintView) => Promise<T>,
 ): Promise<T> {
   return withPage(getPrintPageOptions(options), async page => {
-    const view = await prepareView(page, await loadPrintView(page, source, options), source, options)
+    const failures = await loadPrintView(page, source, options)
+    const view = await withPrintTimeout(prepareView(page, failures, source, options), source.slides)
     const loadReaders = () => page.evaluateHandle<Readers>(`import(${JSON.stringify(source.readersUrl)})`)
     return work({ ...view, page, loadReaders })
   })
@@ -219,18 +221,22 @@ export function withPrintView<T>(options: PrintViewOptions, work: (view: PrintVi
   })
 }
 
-async function printView(view: PreparedView, options: PrintViewOptions): Promise<PrintedPdf> {
-  const { out, onWarning = logWarning, onStatus, onPrinted } = options
-  const { page, pages: expected, facts, renderer, assertNoFailures } = view
-  // Chromium prints all pages in one call, and doesn't report its progress.
-  onStatus?.(`printing ${formatCount(expected.length, 'page')}`)
+async function printPages({ page, renderer }: PreparedView) {
   await hideTransparentSvg(page)
   await replaceVariableFonts(page, async () => {
     // With Slidev, an author's component may react to leaving the viewport.
     if (renderer === 'prebuilt') await skipOffscreenLayout(page)
     await addAltTexts(page)
   })
-  const printed = await page.pdf({ tagged: true, preferCSSPageSize: true, printBackground: true })
+  return page.pdf({ tagged: true, preferCSSPageSize: true, printBackground: true })
+}
+
+async function printView(view: PreparedView, options: PrintViewOptions): Promise<PrintedPdf> {
+  const { out, onWarning = logWarning, onStatus, onPrinted } = options
+  const { pages: expected, facts, assertNoFailures } = view
+  // Chromium prints all pages in one call, and doesn't report its progress.
+  onStatus?.(`printing ${formatCount(expected.length, 'page')}`)
+  const printed = await withPrintTimeout(printPages(view), expected.length)
   await onPrinted?.()
 
   const onChecked = (done: number, total: number) => onStatus?.(`${done} of ${total} pages checked`)
@@ -249,5 +255,5 @@ async function printSlides(source: PrintSource, options: PrintViewOptions): Prom
   const { page, loaded } = loading
   page.on('console', line => reportRendering(line, source, options))
   await withIdleTimeout(page, () => loaded)
-  return print(await prepareView(page, page.errors, source, options))
+  return print(await withPrintTimeout(prepareView(page, page.errors, source, options), source.slides))
 }

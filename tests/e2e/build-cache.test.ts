@@ -125,7 +125,7 @@ it.each(
   const scene = /```ts\n([\s\S]+?)```/.exec(guide)![1]!.replace(/placed: 'The new pod.*/, 'placed,')
   const folder = createProject({
     'talk.md': `---\nlang: en\n---\n\n# Pods\n\n## Deleting\n\nText.\n\n<!-- ${directive} -->\n`,
-    'talk.outline.md': '---\nsource: talk.md\n---\n\n## Pods come back\n\nText.\n',
+    'talk.outline.md': '---\nsource: talk.md\npublishSource: true\n---\n\n## Pods come back\n\nText.\n',
     'pod.slide.md': '# Watch\n\n<Scene name="pod-deleted" />\n',
     'scenes/pod-deleted.ts': `import { placed } from '../captions.ts'\n${scene}`,
     'scenes/unfinished.ts': `${scene}\nconst =`,

@@ -74,7 +74,7 @@ it('watches the article, publishes only the images that slides show, and links t
     'posts/builds.md': `${FILES['builds.md']}\n![Other](other.svg)\n`,
     'posts/times.svg': createSvg(600),
     'posts/other.svg': createSvg(700),
-    'talks/a.outline.md': createOutline('../posts/builds.md', `${SLIDE}\n\n![](times.svg)`),
+    'talks/a.outline.md': createOutline('../posts/builds.md\npublishSource: true', `${SLIDE}\n\n![](times.svg)`),
   })
   const outDir = join(folder, 'out')
   const deck = await compileArticle(join(folder, 'talks/a.outline.md'), { outDir })

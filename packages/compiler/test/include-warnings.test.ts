@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'
-import { mayLeakToModel } from '../src/outline/article-warnings.ts'
+import { isLeak } from '../src/model/blocking-codes.ts'
 import { readCitedArticle } from '../src/outline/cited-article.ts'
 
 const INCLUDE = '{{#include part.md}}'
@@ -15,7 +15,7 @@ function publish(markdown: string, part: string) {
 
   const deck = compile(source, options)
   expect(JSON.stringify(deck.warnings)).not.toContain('ZQ')
-  return { ...deck, stopsModel: readCitedArticle(source, options).warnings.some(mayLeakToModel) }
+  return { ...deck, stopsModel: readCitedArticle(source, options).warnings.some(isLeak) }
 }
 
 describe('a directive in an included file', () => {

@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest'
+import { compile } from '../index.ts'
 import { reviewLines } from '../outline.ts'
-import { ARTICLE, checkSlide, compileFile, compileSlides, findLine, listCodes } from './outline-fixtures.ts'
+import { isLeak } from '../utils.ts'
+import { ARTICLE, checkSlide, compileFile, compileSlides, findImage, findLine, listCodes } from './outline-fixtures.ts'
 
 describe('facts', { tags: 'slow' }, () => {
   it.each([
@@ -76,7 +78,6 @@ describe('facts', { tags: 'slow' }, () => {
       '![Chart](d.png#only-dark)\n\n![Chart](l.png#only-light)',
       'd.png#only-dark',
     ],
-    ['the local match of a downloaded image', '![Chart](https://downloaded.example/img/a.png)', '/img/a.png'],
   ])('accepts %s, which 0.8.0 showed', (_, images, url) => {
     const createArticle = (figure: string) => `# Ponds\n\n## Frogs\n\nFrogs live in ponds.\n\n${figure}`
     const { warnings, text } = checkSlide(`![](${url})`, '"Frogs live in ponds"', createArticle(images))
@@ -371,6 +372,14 @@ it("fails on the article's possible leaks, and only notes its other problems", (
   const { warnings, notices } = checkSlide('![](times.png)', '"Measurements"', article)
   expect(warnings).toMatchObject([{ code: 'not-hidden', file: 'builds.md' }])
   expect(notices).toMatchObject([{ code: 'html-omitted', file: 'builds.md' }])
+})
+
+it('reports each misspelled marker of the article as the article does', () => {
+  const article = `${ARTICLE}\n## Exam\n\n<!-- slide: hdie -->\n\nOne.\n\n## Grades\n\n<!-- slide: hied -->\n\nTwo.\n`
+  const leaks = compile(article, { file: 'builds.md', findImage }).warnings.filter(isLeak)
+
+  expect(leaks).toHaveLength(2)
+  expect(checkSlide('Text.', '"Measurements"', article).warnings).toEqual(leaks)
 })
 
 describe("the article's title", () => {

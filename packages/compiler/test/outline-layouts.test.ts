@@ -103,7 +103,6 @@ it.each([
   ['<!-- slide: together -->\n\nOne sentence.', 'directive-not-applied'],
   ['<!-- slide: key -->\nOne sentence. Another.', 'directive-not-applied'],
   ['Look.\n\n<!-- slide: pause -->\n\n![](times.png)', 'directive-not-applied'],
-  ['![](times.png#xywh=half)', 'image-not-cropped'],
   ['Look.\n\n<!-- slide: pause -->\n\n- **Keep** it\n- **Drop** it', undefined],
   [toTable(['80', '443'], 'Port'), 'layout-missed'],
   ['- **3D printing** is slow\n- **5G networks** are fast', undefined],

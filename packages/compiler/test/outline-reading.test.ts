@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { buildReadingView } from '../index.ts'
 import { compileOutline, readCitedArticle, readOutline } from '../outline.ts'
-import { ARTICLE, compileSlides, findImage } from './outline-fixtures.ts'
+import { ARTICLE, compileFile, compileSlides, findImage } from './outline-fixtures.ts'
 
 const QUIZ = '- [ ] Luck\n- [x] A cache'
 
@@ -10,7 +10,7 @@ function createSlide(title: string, citation: string, body: string): string {
 }
 
 function readPassages(slides: string, article = ARTICLE) {
-  const outlinePassages = compileSlides(slides, article).passages
+  const outlinePassages = compileFile(`---\nsource: builds.md\npublishSource: true\n---\n${slides}\n`, article).passages
   return buildReadingView(article, { file: 'builds.md', findImage, outlinePassages }).passages
 }
 
@@ -130,7 +130,7 @@ describe('repeated content', () => {
     const outline = readOutline(`---\nsource: a.md\n---\n\n${slides}`, 'a.outline.md')!
     const cited = readCitedArticle(`# T\n\n${DIAGRAM}`, { file: 'a.md' })
 
-    const { passages } = compileOutline(outline, cited, { file: 'a.outline.md', diagrams })
+    const { passages } = compileOutline(outline, cited, { publishSource: true, file: 'a.outline.md', diagrams })
     expect(passages.map(({ alias }) => alias)).toEqual(['other'])
   })
 

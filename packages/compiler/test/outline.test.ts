@@ -94,8 +94,11 @@ describe('slides', () => {
     expect(deck.minutes).toBe(3)
   })
 
-  it('shows the presenter a private note and then the passage, and publishes only the passage', () => {
-    const deck = compileSlides('## Old entries go\n<!-- from: "The server evicts" -->\n<!-- note: Smile. -->\n\nText.')
+  it('shows the presenter a private note and then the passage, and publishes the passage only on request', () => {
+    const slide = '## Old entries go\n<!-- from: "The server evicts" -->\n<!-- note: Smile. -->\n\nText.'
+    expect(parseSlides(compileSlides(slide))[1]?.frontmatter).not.toHaveProperty('articleNotes')
+
+    const deck = compileFile(`---\nsource: builds.md\npublishSource: true\n---\n\n${slide}`)
     const { note, frontmatter } = parseSlides(deck)[1] ?? {}
     expect(note).toBe('Smile.\n\n***\n\nThe server evicts old entries. See the intro.')
     expect(frontmatter).toMatchObject({ articleNotes: [[5, 5]], cites: ['eviction'] })

@@ -4,7 +4,7 @@ import { readOutline } from '../outline.ts'
 import { compile } from '../src/compile.ts'
 import { listOutlineRequests } from '../src/outline/answer/list-outline-requests.ts'
 import { printArticle } from '../src/outline/print-article.ts'
-import { ARTICLE, compileSlides, findImage, readCited } from './outline-fixtures.ts'
+import { ARTICLE, compileFile, compileSlides, findImage, readCited } from './outline-fixtures.ts'
 
 const OPTIONS = { file: 'a.md', language: 'en', findImage }
 const HEADING = '## Builds were slow\n<!-- from: "A clean build took" -->'
@@ -131,7 +131,9 @@ describe('in an outline', () => {
   })
 
   it('keeps the original of a redrawn chart in the reading view', () => {
-    const outlinePassages = compileSlides(`${HEADING}\n${credit('Redrawn')}\n\n![Times](times.drawing.svg)`).passages
+    const outlinePassages = compileFile(
+      `---\nsource: builds.md\npublishSource: true\n---\n\n${HEADING}\n${credit('Redrawn')}\n\n![Times](times.drawing.svg)`,
+    ).passages
     const html = buildReadingView(ARTICLE, { ...OPTIONS, outlinePassages }).passages.map(({ bodyHtml }) => bodyHtml)
     expect(html.join('')).toMatch(/times\.drawing\.svg.*Redrawn.*times\.png/s)
   })

@@ -80,7 +80,7 @@ export default defineSubcommand({
       valueHint: 'seconds',
       description: `Time limit for each call of that command (default: ${DEFAULT_TIMEOUT})`,
     },
-    'allow-leaks': { type: 'boolean', description: 'Run that command despite warnings about private content' },
+    'allow-leaks': deckArgs['allow-leaks'],
     'prompt': { type: 'boolean', description: 'Print a prompt instead of writing a file' },
     'download-images': deckArgs['download-images'],
     'output': {

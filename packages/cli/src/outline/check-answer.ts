@@ -72,19 +72,21 @@ function needsRepair({ severity, code, message }: Problem): boolean {
   return severity !== 'notice' || (REPAIRABLE_NOTICES.includes(code) && message !== BARS_HINT)
 }
 
-function joinAuthorText({ article, draft }: OutlineTarget): string {
+export function joinAuthorText({ article, draft }: OutlineTarget): string {
   const slides = draft.sections.map(({ publicText }) => publicText)
   return [...article.cited.blocks.map(({ fullText }) => fullText), ...slides].join('\n')
 }
 
-async function checkVersion(
+export async function checkVersion(
   formatted: FormattedDraft,
   target: OutlineTarget,
   isRestricted: boolean,
 ): Promise<CheckedVersion> {
   try {
     const compiled = await compileDraft(formatted.text, target, isRestricted ? target.allowlist : undefined)
-    const findings = findScaffolding(formatted.text, joinAuthorText(target))
+    const findings = findScaffolding(formatted.text, joinAuthorText(target)).filter(
+      found => !compiled.problems.some(({ code, line }) => code === 'unverified' && line === found.line),
+    )
     const problems = [
       ...compiled.problems.filter(needsRepair),
       ...findings.map((found): Problem => ({ severity: 'warning', ...found })),
@@ -126,6 +128,7 @@ export async function checkAnswer(
       numbers: previous?.numbers,
       fixedFields,
       findRefusal: createRefusalFinder(target),
+      unverified: original?.failedFacts.flatMap(({ text, isUnverified }) => (isUnverified ? text : [])),
     },
   )
   if ('reasons' in merged) return merged

@@ -11,7 +11,6 @@ import {
   formatPublicDraft,
   hasOutlineName,
   listOutlineRequests,
-  mayLeakToModel,
   readDraft,
   readOutline,
 } from '#compiler/outline'
@@ -32,8 +31,7 @@ export interface OutlineFile {
 
 export interface LoadedOriginal extends Required<Pick<OutlineTarget, 'draft' | 'allowlist' | 'original'>> {
   minutes: number
-  /** Its warnings about private content. */
-  leaks: Problem[]
+  problems: Problem[]
 }
 
 /** Returns undefined for an article. */
@@ -74,10 +72,8 @@ export async function loadOriginal(
   return {
     draft,
     allowlist: createAllowlist(article.cited, links),
-    original: { file, bytes, verifyMerge: createMergeVerifier(draft, findText) },
+    original: { file, bytes, failedFacts: deck.failedFacts, verifyMerge: createMergeVerifier(draft, findText) },
     minutes: Number(draft.fields.get('minutes') ?? Math.ceil(deck.minutes)),
-    leaks: problems.filter(
-      ({ severity, code, message }) => severity === 'warning' && code && mayLeakToModel({ code, message }),
-    ),
+    problems,
   }
 }

@@ -1,4 +1,4 @@
-import type { Allowlist, Draft } from '#compiler/outline'
+import type { Allowlist, Draft, OutlineDeck } from '#compiler/outline'
 import type { LoadedArticle } from '../deck/cited-article.ts'
 import type { ModelCommand } from './run-model-command.ts'
 
@@ -34,5 +34,6 @@ interface OriginalOutline {
   file: string
   /** As they were read. */
   bytes: Uint8Array
+  failedFacts: OutlineDeck['failedFacts']
   verifyMerge: (draft: Draft) => boolean
 }

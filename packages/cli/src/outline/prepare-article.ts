@@ -1,36 +1,42 @@
 import type { LoadedArticle } from '../deck/cited-article.ts'
 import type { ArticleSource } from '../deck/project-config.ts'
+import type { Problem } from '../log/format-problems.ts'
 import type { OutlineOptions } from './outline-target.ts'
-import { UserError } from '#base/errors'
-import { createOutlinePrompt, mayLeakToModel } from '#compiler/outline'
+import { createOutlinePrompt } from '#compiler/outline'
+import { isLeak } from '#compiler/utils'
 import extension from '#extension'
 import { loadCitedArticle } from '../deck/cited-article.ts'
 import { listMessages, toProblems } from '../deck/deck-problems.ts'
 import { formatCount, logProgress, logWarning } from '../log/log.ts'
+import { assertPublishable } from '../log/publication-gate.ts'
 import { downloadImages } from '../remote-images/compile-with-downloads.ts'
 
-function logArticleWarnings({ article, text }: LoadedArticle, warnings: LoadedArticle['cited']['warnings']): void {
-  const problems = toProblems('warning', warnings, new Map([[article, { name: article, text }]]))
+function locateWarnings({ article, text }: LoadedArticle, warnings: LoadedArticle['cited']['warnings']): Problem[] {
+  return toProblems('warning', warnings, new Map([[article, { name: article, text }]]))
+}
+
+function logProblems(problems: Problem[]): void {
   listMessages(problems, 'warning').forEach(logWarning)
 }
 
-/** Prints the warnings about what a prompt would contain or lack. Returns whether one is about a possible leak. */
-function reportPromptWarnings(article: LoadedArticle): boolean {
+/** Lists the other warnings about what a prompt would contain or lack. */
+function listPromptWarnings(article: LoadedArticle): Problem[] {
   const { warnings, missingImages } = article.cited
-  logArticleWarnings(article, [...warnings.filter(({ code }) => code !== 'remote-image'), ...missingImages])
-  return warnings.some(mayLeakToModel)
+  const others = warnings.filter(warning => warning.code !== 'remote-image' && !isLeak(warning))
+  return locateWarnings(article, [...others, ...missingImages])
 }
 
 function reportRemoteImages({ cited }: LoadedArticle): void {
-  const urls = new Set(cited.remoteImages.filter(({ localMatch }) => !localMatch).map(({ url }) => url))
+  const urls = new Set(cited.remoteImages.map(({ url }) => url))
   if (urls.size > 0)
     logProgress(`The talk can't use ${formatCount(urls.size, 'remote image')} without --download-images`)
 }
 
-/** Call it after a warning about private content. A printed prompt goes nowhere by itself. */
-export function assertLeaksAllowed({ command, allowsLeaks }: OutlineOptions): void {
-  if (command && !allowsLeaks)
-    throw new UserError('nothing was sent, because private content may leak. Fix the warnings, or add --allow-leaks')
+/** @throws BlockedError if one of the problems is a possible leak, unless `--allow-leaks` makes it a warning */
+export function reportLeaks(problems: Problem[], { allowsLeaks }: OutlineOptions): void {
+  const leaks = problems.filter(isLeak)
+  assertPublishable(leaks, { allowLeaks: allowsLeaks })
+  logProblems(leaks)
 }
 
 /** Loads an article with its images, and prints its warnings. */
@@ -40,13 +46,14 @@ export async function prepareArticle(source: ArticleSource, options: OutlineOpti
   const article = await load()
 
   article.sourceWarnings.forEach(logWarning)
-  if (isForModel && reportPromptWarnings(article)) assertLeaksAllowed(options)
+  reportLeaks(locateWarnings(article, article.cited.warnings), options)
+  if (isForModel) logProblems(listPromptWarnings(article))
 
   if (!options.downloadsImages) {
     reportRemoteImages(article)
     return article
   }
-  logArticleWarnings(article, await downloadImages(article.path, article.cited.remoteImages))
+  logProblems(locateWarnings(article, await downloadImages(article.path, article.cited.remoteImages)))
   return load()
 }
 

@@ -17,6 +17,7 @@ import {
   listRemarks,
   listSlides,
 } from '#compiler/outline'
+import { isWrongResult } from '#compiler/utils'
 import { quoteArgument } from '../format-shell-command.ts'
 import { formatCount, logSummary, logWarning } from '../log/log.ts'
 import { MAX_ATTACHMENTS } from './attachments/limits.ts'
@@ -155,7 +156,7 @@ function describeScripts({ draft }: CheckedDraft): string {
   return count > 0 ? `, ${formatCount(count, 'script')}${draft.author ? ' changed' : ''}` : ''
 }
 
-function logNextSteps({ output, command }: ReportContext): void {
+function logNextSteps({ saved }: CheckedDraft, { output, command }: ReportContext): void {
   const path = quoteArgument(output)
   const attach = command.attach ? ` --attach ${quoteArgument(command.attach)}` : ''
   const { maxImages = MAX_ATTACHMENTS } = command
@@ -164,7 +165,8 @@ function logNextSteps({ output, command }: ReportContext): void {
 
   logSummary(`\nMeaning is not checked. To compare the slides with the article, run: npx podium check ${path} --review`)
   logSummary(`To ask for a change, run: ${revise}`)
-  logSummary(`To export a PDF, run: npx podium export ${path}`)
+  const condition = saved.problems.some(isWrongResult) ? ', correct the slides with an unverified: comment, then' : ','
+  logSummary(`To export a PDF${condition} run: npx podium export ${path}`)
   logSummary(`To present, run: npx podium present ${path}`)
 }
 
@@ -194,5 +196,5 @@ export function reportAnswer(answer: CheckedDraft, context: ReportContext): void
   logList('Changed front matter', listChangedFields(answer))
   logList('No longer on the changed slides', listLosses(answer))
   logList('Slides', listTitles(answer))
-  logNextSteps(context)
+  logNextSteps(answer, context)
 }

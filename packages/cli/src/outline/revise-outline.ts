@@ -9,7 +9,6 @@ import { UserError } from '#base/errors'
 import { ArticleError } from '#compiler'
 import { isPlaceholder } from '#compiler/outline'
 import { resolveCitedArticle } from '../deck/cited-article.ts'
-import { listMessages } from '../deck/deck-problems.ts'
 import { logProgress, logWarning } from '../log/log.ts'
 import { checkDraft } from './check-answer.ts'
 import { describePromptSize } from './describe-prompt-size.ts'
@@ -21,7 +20,7 @@ import {
   formatCheckCommand,
   isSamePath,
 } from './outline-file.ts'
-import { assertLeaksAllowed, createPrompt, prepareArticle } from './prepare-article.ts'
+import { createPrompt, prepareArticle, reportLeaks } from './prepare-article.ts'
 import { createRewritePrompt } from './round-prompts.ts'
 import { writeWithModel } from './write-with-model.ts'
 
@@ -66,9 +65,8 @@ export async function reviseOutline(input: OutlineFile, source: ArticleSource, o
 
   const output = resolveOutput(file, options)
   const article = await prepareArticle(await resolveCitedArticle(outline, source), options)
-  const { leaks, minutes, ...loaded } = await loadOriginal(input, article)
-  listMessages(leaks, 'warning').forEach(logWarning)
-  if (leaks.length > 0) assertLeaksAllowed(options)
+  const { problems, minutes, ...loaded } = await loadOriginal(input, article)
+  reportLeaks(problems, options)
   if (command) reportScriptConflict(loaded.draft, file, request)
 
   const fixedFields = new Map(options.minutes ? [['minutes', String(options.minutes)]] : [])

@@ -63,10 +63,12 @@ function killProcessTree({ pid }: ChildProcess, signal: NodeJS.Signals): void {
 }
 
 function createEnvironment(folder: string): NodeJS.ProcessEnv {
-  if (IS_WINDOWS) return process.env
+  // Otherwise Claude Code attaches the file that an `@path` in the article names.
+  const environment = { ...process.env, CLAUDE_CODE_DISABLE_ATTACHMENTS: '1' }
+  if (IS_WINDOWS) return environment
 
   const folders = process.env.PATH?.split(delimiter).map(entry => resolve(entry))
-  return { ...process.env, PWD: folder, PATH: folders?.join(delimiter) }
+  return { ...environment, PWD: folder, PATH: folders?.join(delimiter) }
 }
 
 function describeExit({ exitCode, signalCode }: ChildProcess, output: string): string | undefined {

@@ -6,7 +6,9 @@ import type { Conversation } from './run-rounds.ts'
 import { UserError } from '#base/errors'
 import { formatCount, logProgress, logWarning } from '../log/log.ts'
 import { exitOnSignal } from '../signals.ts'
+import { checkVersion } from './check-answer.ts'
 import { describePromptSize } from './describe-prompt-size.ts'
+import { markAnswer } from './mark-answer.ts'
 import { saveDotfile, saveOutline } from './outline-file.ts'
 import { describeRemoval, reportAnswer } from './report-answer.ts'
 import { requestOutline } from './request-outline.ts'
@@ -53,7 +55,7 @@ export async function writeWithModel(conversation: Omit<Conversation, 'ask'>, co
   function rescueAnswer(): void {
     if (!unsaved?.saved.compiled) return
 
-    const path = saveDotfile(target, 'result', unsaved.saved.text)
+    const path = saveDotfile(target, 'result', markAnswer(unsaved, target).text)
     console.error(`The best answer so far is in ${path}. To use it, rename it to ${target.output}`)
   }
   // After an unexpected error, it stays subscribed until the exit.
@@ -67,8 +69,13 @@ export async function writeWithModel(conversation: Omit<Conversation, 'ask'>, co
     rounds: command.rounds,
     onBest: best => (unsaved = best),
   })
-  const answer = selectAnswer(result, target)
-  unsaved = answer
+  const best = selectAnswer(result, target)
+  unsaved = best
+
+  // The comments move the lines that the report refers to.
+  const marked = markAnswer(best, target)
+  const answer =
+    marked.text === best.saved.text ? best : { ...best, saved: await checkVersion(marked, target, !original) }
 
   const outcome = await saveOutline(answer.saved.text, target)
   unsubscribe()

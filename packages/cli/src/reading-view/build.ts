@@ -1,5 +1,6 @@
 import type { Language } from '#client/translate'
 import type { ReadingOptions, ReadingView } from '#compiler'
+import type { StandaloneOutline } from '#compiler/outline'
 import type { ArticleSvgs } from './article-pictures.ts'
 import type { PageContext } from './page.ts'
 import type { DeckFigures } from './read-slide-figures.ts'
@@ -9,6 +10,7 @@ import { readMessages } from '#client/catalogs'
 import { resolveLanguage } from '#client/messages'
 import { createTranslator } from '#client/translate'
 import { buildReadingView, listCodeLanguages } from '#compiler'
+import { buildStandaloneReading, listOutlineCodeLanguages } from '#compiler/outline'
 import extension from '#extension'
 import { projectRoot } from '../log/run-command.ts'
 import { createPictureLookup, renderFigures } from './article-pictures.ts'
@@ -30,6 +32,8 @@ const RE_INLINE_PICTURE = /class="[^"]*\b(?:diagram|drawing)\b/
 
 export interface ReadingViewOptions extends Omit<ReadingOptions, 'highlight' | 'drawing' | 'hasSteps'> {
   source: string
+  /** Set for an outline that is shown without its article. */
+  standalone?: StandaloneOutline
   svgs?: ArticleSvgs
   /** They replace the article's diagrams and captions. */
   deckFigures?: DeckFigures
@@ -66,6 +70,7 @@ function getClientMessages(language: Language): Record<string, string> {
  */
 export async function prepareReading({
   source,
+  standalone,
   svgs = {},
   deckFigures,
   links,
@@ -77,8 +82,14 @@ export async function prepareReading({
 }: ReadingViewOptions): Promise<PreparedReading> {
   const { deckConfig: config, findText } = options
 
-  const highlight = await createCodeHighlighter(listCodeLanguages(source, options))
-  const article = buildReadingView(source, { ...options, ...createPictureLookup(svgs), highlight })
+  const highlight = await createCodeHighlighter([
+    ...listCodeLanguages(source, options),
+    ...listOutlineCodeLanguages(options.outlinePassages),
+  ])
+  const readingOptions = { ...options, ...createPictureLookup(svgs), highlight }
+  const article = standalone
+    ? buildStandaloneReading(standalone, readingOptions)
+    : buildReadingView(source, readingOptions)
   highlight.dispose()
 
   const passages = deckFigures ? followSlides(article, deckFigures) : article.passages

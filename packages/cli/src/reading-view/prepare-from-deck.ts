@@ -10,6 +10,7 @@ import { readFile } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import { listPhotoUrls } from '#client/pictures'
 import { collectAssetRequests } from '#compiler'
+import { EMPTY_ARTICLE } from '#compiler/outline'
 import { loadBaseArticle } from '../deck/base-article.ts'
 import { isEditedDeck } from '../deck/deck-checksum.ts'
 import { createImageLookup } from '../deck/image-lookup.ts'
@@ -25,13 +26,14 @@ import { prepareReading } from './build.ts'
 import { indexSlides } from './index-slides.ts'
 import { insertSlideFigures } from './insert-slide-figures.ts'
 import { loadOutlineAssets } from './outline-assets.ts'
+import { getPublishedSource } from './published-source.ts'
 
 /** A compiled deck and its article. */
 export interface ReadableDeck extends Partial<ArticleSource>, Pick<ReadingViewOptions, 'downloads'> {
   entry: string
   article: string
   language: string
-  /** For an outline: the article to show. */
+  /** The article that an outline cites. */
   citedArticle?: ArticleSource
   outline?: OutlineContent
   lesson?: SiteLesson
@@ -64,9 +66,9 @@ export async function prepareDeckReading(
   siteOptions?: Pick<ReadingViewOptions, 'links' | 'address'>,
 ): Promise<DeckReading> {
   const { article, path, config }: ArticleSource =
-    citedArticle ??
+    getPublishedSource({ citedArticle, outline }) ??
     (located.path === undefined ? await resolveArticle(located.article) : { ...located, path: located.path })
-  const { source, embedded } = await readSource(path, article)
+  const { source, embedded } = outline?.standalone ? { source: EMPTY_ARTICLE } : await readSource(path, article)
   const language = outline?.articleLanguage ?? deckLanguage
   const page = join(dirname(entry), 'index.html')
   const { find, files, drawings } = createImageLookup(path, page, embedded)
@@ -85,6 +87,7 @@ export async function prepareDeckReading(
   for (const [name, svg] of added?.drawings ?? []) drawings.set(name, svg)
   const ownContent = await prepareReading({
     source,
+    standalone: outline?.standalone,
     file: article,
     language,
     deckConfig: extended?.config ?? config,

@@ -7,6 +7,7 @@ import { dirname, join, resolve } from 'node:path'
 import { withIdleTimeout } from '../browser/idle-timeout.ts'
 import { withPage } from '../browser/shared-browser.ts'
 import { proxyPageRequests } from '../browser/survive-network-change.ts'
+import { withPrintTimeout } from '../browser/timeout.ts'
 import { addAltTexts } from '../export/pdf/add-alt-texts.ts'
 import { setPdfCreator } from '../export/pdf/creator-metadata.ts'
 import { replaceImagesWithStills } from '../export/pdf/image-stills.ts'
@@ -76,13 +77,16 @@ async function printPage(page: Page): Promise<Uint8Array> {
   await replaceImagesWithStills(page)
   await addAltTexts(page)
   await replaceVariableFonts(page)
-  const print = () => page.pdf({ tagged: true, outline: true, preferCSSPageSize: true, printBackground: true })
+  const print = () =>
+    withPrintTimeout(page.pdf({ tagged: true, outline: true, preferCSSPageSize: true, printBackground: true }))
   const names = await page.$$eval('[data-page]', links => links.map(link => (link as HTMLElement).dataset.page!))
   const isLong = (await page.evaluate(() => document.body.scrollHeight)) > MAX_TIGHTENED_HEIGHT
   if (isLong && names.length === 0) return print()
 
   // A draft that only gives the page numbers needs no tags.
-  const printed = isLong ? await page.pdf({ preferCSSPageSize: true }) : await printWithFewestShortPages(page, print)
+  const printed = isLong
+    ? await withPrintTimeout(page.pdf({ preferCSSPageSize: true }))
+    : await printWithFewestShortPages(page, print)
   if (names.length === 0) return printed
   await page.evaluate(
     numbers =>

@@ -6,6 +6,7 @@ import extension from '#extension'
 import { shareBrowser } from '../browser/shared-browser.ts'
 import { waitForAll } from '../export/wait-for-all.ts'
 import { listSiteFiles } from '../migrations/list-site-files.ts'
+import { getPublishedSource } from '../reading-view/published-source.ts'
 import { assertCanWriteFolder, writeOutputFolder } from '../safe-write/folder.ts'
 import { readManifest } from '../safe-write/generated-files-manifest.ts'
 import { statEntry } from '../safe-write/real-path.ts'
@@ -109,7 +110,8 @@ export async function buildSite(options: SiteOptions): Promise<void> {
   const { decks, course, out, base = './', notes = false, playground, onWarning } = options
   const address = parseBaseUrl(base)
   const hooks = await extension.loadSite?.()
-  const playgrounds = hooks ? await Promise.all(decks.map(hooks.describePlayground)) : []
+  const published = decks.map(deck => ({ ...deck, citedArticle: getPublishedSource(deck) }))
+  const playgrounds = hooks ? await Promise.all(published.map(hooks.describePlayground)) : []
   hooks?.assertUniqueExercises(playgrounds)
   const hasPlayground = hooks !== undefined && (playground || playgrounds.some(({ isNeeded }) => isNeeded))
   const output = { path: out, expectedFiles: listExpectedFiles(decks), listFilesWithoutManifest: listSiteFiles }

@@ -10,6 +10,7 @@ import extension from '#extension'
 import { getBrowserStamp } from '../browser/environment-stamp.ts'
 import { isUneditedDeck } from '../deck/write-decks.ts'
 import { hashSources } from '../installation-hash.ts'
+import { getPublishedSource } from '../reading-view/published-source.ts'
 import { MANIFEST_FILE } from '../safe-write/generated-files-manifest.ts'
 import { findTalkDeck } from '../slidev/borrow-captions.ts'
 import { isStub, listStubs } from '../slidev/stubs.ts'
@@ -73,8 +74,8 @@ export function listSaveTimes(deck: SiteDeck): (number | undefined)[] {
 type HashedField = 'entry' | 'text' | 'path' | 'dependencies' | 'outline' | 'downloads'
 
 function describeDeck(deck: SiteDeck): CacheKey<SiteDeck, HashedField> {
-  const { article, citedArticle, config, lesson, language, title, pdf } = deck
-  return { article, citedArticle, config, lesson, language, title, pdf }
+  const { article, config, lesson, language, title, pdf } = deck
+  return { article, citedArticle: getPublishedSource(deck), config, lesson, language, title, pdf }
 }
 
 /** A deck reads `playgrounds` only through `hasPlayground`. */

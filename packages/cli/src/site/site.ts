@@ -18,7 +18,7 @@ export interface SiteDeck extends DeckListing, Partial<ArticleSource> {
   entry: string
   /** The deck, if it isn't on disk. */
   text?: string
-  /** For an outline: the article that the reading view shows. */
+  /** The article that an outline cites. */
   citedArticle?: ArticleSource
   outline?: OutlineContent
   /** Set to false to skip `slides.pdf` and the handouts. */

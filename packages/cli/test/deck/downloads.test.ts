@@ -128,7 +128,11 @@ it.each(Object.entries(BLOCK_MARKERS))(
   { tags: 'slow' },
   async (_, { template }) => {
     const body = createArticle(fill(template, 'Get [it](a.yaml).'))
-    const linked = await compileFiles({ 'lab.md': createLesson('a.yaml', undefined, body), 'a.yaml': 'a' })
+    const linked = await compileFiles(
+      { 'lab.md': createLesson('a.yaml', undefined, body), 'a.yaml': 'a' },
+      'lab.md',
+      true,
+    )
     expect(linked.published).toEqual([])
 
     const document = await compileFiles({ 'lab.md': createLesson('a.md'), 'a.md': body })

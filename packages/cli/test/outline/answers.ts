@@ -8,6 +8,7 @@ import { loadCitedArticle } from '../../src/deck/cited-article.ts'
 import { checkDraft } from '../../src/outline/check-answer.ts'
 import { createTarget } from '../../src/outline/create-outline.ts'
 import { loadOriginal, readOutlineFile } from '../../src/outline/load-original.ts'
+import { markAnswer } from '../../src/outline/mark-answer.ts'
 import { reportAnswer } from '../../src/outline/report-answer.ts'
 import { requestOutline } from '../../src/outline/request-outline.ts'
 import { createProject } from '../run-podium.ts'
@@ -78,7 +79,8 @@ export async function openProject(files: Record<string, string> = {}, flags: Out
       },
       ...options,
     })
-    return { ...result, prompts, sent, text: result.best?.saved.text, deck: result.best?.saved.compiled?.deck }
+    const marked = result.best?.saved.compiled && markAnswer(result.best, target).text
+    return { ...result, prompts, sent, marked, text: result.best?.saved.text, deck: result.best?.saved.compiled?.deck }
   }
 }
 

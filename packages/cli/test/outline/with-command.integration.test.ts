@@ -14,6 +14,7 @@ const fs = require('node:fs')
 const round = fs.readdirSync(__dirname).filter(name => name.startsWith('prompt-')).length
 fs.writeFileSync(__dirname + '/prompt-' + round, fs.readFileSync(0))
 fs.writeFileSync(__dirname + '/listing', fs.readdirSync('.').join())
+fs.writeFileSync(__dirname + '/variable', String(process.env.CLAUDE_CODE_DISABLE_ATTACHMENTS))
 const answer = require('./answers.json')[round]
 console.error('quota\\nexceeded')
 if (answer === undefined) process.exit(3)
@@ -46,6 +47,7 @@ it('sends the public text from an empty folder, and saves an outline that passes
   expect(files['prompt-0']).toMatch(/A clean build took.*<!-- end of outline -->\n$/s)
   expect(files['prompt-0']).not.toMatch(/bonus|hidden\.svg|Kubernetes|If you can/)
   expect(files.listing).toBe('')
+  expect(files.variable).toBe('1')
   expect(runPodium('check builds.outline.md --strict', folder).status).toBe(0)
 })
 
@@ -63,9 +65,9 @@ it("never runs a project's scene, and keeps the first answer if its repair fails
     'scenes/etcd-watch.ts': scene,
   })
   expect(status).toBe(0)
-  expect(stderr).toMatch(/earlier answer is kept.*removed "<!-- slide: scene.*builds\.outline\.md:12: warning/s)
+  expect(stderr).toMatch(/earlier answer is kept.*removed "<!-- slide: scene.*builds\.outline\.md:13: warning/s)
   expect(stderr).not.toContain('CANARY')
-  expect(files['builds.outline.md']).toMatch(/5 minutes\n$/)
+  expect(files['builds.outline.md']).toMatch(/<!-- unverified: 5 minutes -->\n.*5 minutes\n$/s)
 })
 
 it.each([
@@ -98,10 +100,12 @@ it.each([`The key is ghp_${'aB3dE6gH9'.repeat(4)}`, '<!-- slide: hdie -->', '<!-
   'sends no article with %s',
   leak => {
     const article = { 'builds.md': FILES['builds.md'].replace('## Outlook', `## Outlook\n\n${leak}`) }
-    const { lastLine, files, folder } = runWith([createAnswer()], article)
-    expect(lastLine).toContain('nothing was sent')
+    const { status, stderr, files, folder } = runWith([createAnswer()], article)
+    expect({ status, stderr }).toEqual({ status: 1, stderr: expect.stringMatching(/^builds\.md:\d+: error: /) })
     expect(files).not.toHaveProperty('prompt-0')
-    expect(runPodium('outline builds.md --prompt', folder).stderr).toMatch(/^builds\.md:\d+: warning: /)
+    expect(runPodium('outline builds.md --prompt', folder)).toMatchObject({ status: 1, stdout: '' })
+    expect(runPodium('outline builds.md', folder).status).toBe(1)
+    expect(readProject(folder)).not.toHaveProperty(['builds.outline.md'])
     expect(runWith([createAnswer()], article, ['node model.cjs', '--allow-leaks']).status).toBe(0)
   },
 )
@@ -173,7 +177,7 @@ describe('revising an outline', () => {
 
   it('sends nothing if it may leak', () => {
     const { stderr, files } = revise([shorter], { 'builds.outline.md': `${outline}\n<!-- slide: hdie -->\n` })
-    expect(stderr).toContain('nothing was sent')
+    expect(stderr).toMatch(/^builds\.outline\.md:\d+: error: /m)
     expect(files).not.toHaveProperty('prompt-0')
   })
 

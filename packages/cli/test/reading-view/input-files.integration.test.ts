@@ -131,7 +131,7 @@ it('reads the files of an outline and of the article that it cites', async () =>
     'own.yaml': createPod('okapi'),
     'slide.yaml': createPod('quagga'),
     'a.slide.md': TAG.replace('pod.yaml', 'slide.yaml'),
-    'talk.outline.md': `---\nsource: talk.md\n---\n\n## First\n\n<!-- from: one -->\n\n${DIRECTIVE.replace('pod.yaml', 'own.yaml')}\n\n${INCLUDE}\n`,
+    'talk.outline.md': `---\nsource: talk.md\npublishSource: true\n---\n\n## First\n\n<!-- from: one -->\n\n${DIRECTIVE.replace('pod.yaml', 'own.yaml')}\n\n${INCLUDE}\n`,
   })
   const { dependencies, pages } = await compileOutputs('talk.outline.md')
 

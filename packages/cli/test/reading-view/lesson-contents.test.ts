@@ -60,7 +60,8 @@ it('keeps every chapter if most are short, and makes one of an article without h
 
 it('leads from the sections of a cited article to the slides of its outline', async () => {
   const { sections } = await readContents({
-    'bees.outline.md': '---\nsource: bees.md\n---\n\n## Wax is soft\n<!-- from: "They build with wax" -->\n\nSoft.',
+    'bees.outline.md':
+      '---\nsource: bees.md\npublishSource: true\n---\n\n## Wax is soft\n<!-- from: "They build with wax" -->\n\nSoft.',
     'bees.md': `# Bees\n\n## Flight\n\n${LONG}\n\n## Combs\n\n### Wax\n\nThey build with wax. ${LONG}`,
   })
   expect(sections.map(({ id, slide }) => [id, slide])).toEqual([

@@ -1,5 +1,5 @@
 /** An outline's reading view, handout and search index: what they show, and their part of the privacy matrix. */
-import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
@@ -28,19 +28,23 @@ const QUIZ = '## Publicquiz?\n<!-- from: "Publicafter" -->\n\n- [ ] Newts\n- [x]
 const PRIVATE_BLOCKS = [BLOCKS.drawing, '![X](X.svg)', BLOCKS.quiz, '- [x] X\n- [ ] no'].map(block => fill(block, 'ZQ'))
 
 /** Builds an outline with `slides` between a public picture and a public quiz. */
-async function publish(slides: string, article = createArticle('Text.'), settings = '') {
+async function publish(slides: string, article = createArticle('Text.'), settings = 'publishSource: true\n') {
   const folder = await mkdtemp(join(tmpdir(), 'podium-outline-'))
   onTestFinished(() => rm(folder, { recursive: true }))
   const outline = [`---\nsource: ponds.md\nscript: true\n${settings}---`, PICTURE, slides, QUIZ].join('\n\n')
   for (const [name, text] of Object.entries({ ...FILES, 'ponds.md': article, 'ponds.outline.md': outline }))
     await writeFile(join(folder, name), text)
 
-  const deck = await compileArticle(join(folder, 'ponds.outline.md'), { outDir: join(folder, 'deck') })
+  const deck = await compileArticle(join(folder, 'ponds.outline.md'), {
+    outDir: join(folder, 'deck'),
+    allowLeaks: true,
+  })
   // `podium present` gets the deck from a worker thread.
   const prepared = await prepareDeckReading(structuredClone(deck), { links: { slides: '../' } })
   const { reading, context, files } = prepared
   return {
     problems: deck.problems,
+    deck: await readFile(deck.entry, 'utf8'),
     page: renderReadingPage(reading, context),
     handout: renderHandout(reading, context, 'a4'),
     search: JSON.stringify(createLessonContents(prepared, { lesson: '', folder: '' })),
@@ -50,23 +54,56 @@ async function publish(slides: string, article = createArticle('Text.'), setting
 }
 
 async function expectPrivate(slides: string, article?: string): Promise<void> {
-  // A message may quote the outline, and only its author sees it.
-  const { problems, ...outputs } = await publish(slides, article)
-  const leaks = Object.entries(outputs).flatMap(([name, text]) =>
-    text.includes('ZQ') || text.includes('zq-') ? name : [],
-  )
+  for (const settings of ['publishSource: true\n', '']) {
+    // A message may quote the outline, and only its author sees it. The deck has the notes.
+    const { problems, deck, ...outputs } = await publish(slides, article, settings)
+    const leaks = Object.entries(outputs).flatMap(([name, text]) =>
+      text.includes('ZQ') || text.includes('zq-') ? name : [],
+    )
 
-  expect.soft(leaks, slides).toEqual([])
-  for (const text of [outputs.page, outputs.handout, outputs.search])
-    expect.soft(text, slides).toMatch(/Publicpicture.*Publicquiz/s)
+    expect.soft(leaks, settings + slides).toEqual([])
+    for (const text of [outputs.page, outputs.handout, outputs.search])
+      expect.soft(text, settings + slides).toMatch(/Publicpicture.*Publicquiz/s)
+  }
 }
+
+it('publishes only the slides of an outline that doesn’t ask for its article', async () => {
+  const article = `---
+title: Ponds
+subtitle: A guide
+description: ZQ
+tags: [ZQ]
+---
+
+## ZQ
+
+Publicbefore ZQ.
+
+![ZQ](ZQ.svg)
+
+## More ZQ
+
+Publicafter ZQ.
+`
+  const slides = `# Publicpart\n\n## Publictitle\n<!-- from: none -->\n\n- Publicitem\n\n\`\`\`js\nlet publiccode\n\`\`\``
+  const { problems, deck, ...outputs } = await publish(slides, article, '')
+
+  expect(Object.values(outputs).join()).not.toMatch(/ZQ|zq-|Publicbefore/)
+  for (const html of [outputs.page, outputs.handout])
+    expect(html).toMatch(/Ponds.*Publicpicture.*Publiclabel.*Publictitle.*Publicitem.*publiccode.*Publicquiz/s)
+  expect(outputs.search).toContain('Publicitem')
+  expect(outputs.page).toContain('href="../#/publictitle"')
+  // The presenter keeps the cited passage, which the site's slides don't offer as the article's text.
+  expect(deck).toContain('Publicbefore ZQ')
+  expect(deck).not.toMatch(/articleNotes|(?:info|keywords): |- (?:more-)?zq/)
+})
 
 it.each([
   ['es', ['en', 'es', 'es']],
   ['en', ['en']],
 ])('marks the text of an outline in %s only if the article has another language', async (language, expected) => {
   const article = createArticle('This is the pond that we dug for you.')
-  const { page, handout } = await publish('', article, `lang: ${language}\n`)
+  const { page, handout } = await publish('', article, `publishSource: true\nlang: ${language}\n`)
 
   for (const html of [page, handout]) {
     const marked = html.matchAll(/<(?:html|article|section)[^>]* lang="(\w+)"/g)

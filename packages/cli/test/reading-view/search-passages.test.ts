@@ -17,7 +17,10 @@ const createDrawing = (first: string, second: string) =>
 /** The first file is the lesson. */
 async function readIndex(files: Record<string, string>) {
   const folder = createProject({ ...files, 'zq.drawing.svg': createDrawing('ZQ one', 'ZQ two') })
-  const deck = await compileArticle(join(folder, Object.keys(files)[0]!), { allowLeaks: true, outDir: join(folder, 'out') })
+  const deck = await compileArticle(join(folder, Object.keys(files)[0]!), {
+    allowLeaks: true,
+    outDir: join(folder, 'out'),
+  })
   return listSearchPassages(await prepareDeckReading(deck, { links: {} }))
 }
 

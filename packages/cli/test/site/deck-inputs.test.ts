@@ -95,7 +95,7 @@ it.each([
 ])('builds an outline again after an edit of %s that only its article shows', async (_, scene, name) => {
   const { edit, isBuilt } = createTalk(
     {
-      'talk.outline.md': '---\nsource: article.md\n---\n\n## Frogs\n\nFrogs are green.\n',
+      'talk.outline.md': '---\nsource: article.md\npublishSource: true\n---\n\n## Frogs\n\nFrogs are green.\n',
       'article.md': `# Ponds\n\n## Frogs\n\nFrogs are green.\n\n## Pods\n\n${scene}\n`,
       'pond.story': 'pond',
     },

@@ -17,14 +17,19 @@ function detachFromArticle(node: Nodes): Nodes | Nodes[] | undefined {
   return url ? { ...node, url } : node.children
 }
 
-/** Makes the cited blocks the slide's article text. */
-export function attachPassage(slide: Slide, passage: readonly CitableBlock[], articleLang?: string): Slide {
+/** Makes the cited blocks the slide's article text. Unless they are public, `cites` is empty, and they are only notes. */
+export function attachPassage(
+  slide: Slide,
+  passage: readonly CitableBlock[],
+  isPublic: boolean,
+  articleLang?: string,
+): Slide {
   if (passage.length === 0) return slide
   const blocks = passage.map(({ node }) => node)
   const text = rewriteTree(blocks, { exit: detachFromArticle })
     .map(toNoteBlock)
     .filter(block => toPlainText(block) !== '')
-  const cites = [...new Set(passage.map(({ sectionId }) => sectionId))]
+  const cites = isPublic ? [...new Set(passage.map(({ sectionId }) => sectionId))] : []
   return {
     ...slide,
     notes: [...slide.notes, ...text],

@@ -1,12 +1,12 @@
 /** Compares the numbers, names, quotations, code and links of a slide with the article. Meaning isn't checked. */
 import type { Code, Nodes } from 'mdast'
 import type { Article } from '../model/article.ts'
-import type { DiagnosticCode } from '../model/diagnostic-codes.ts'
 import type { FoundNumber } from '../text/prose/numbers.ts'
 import type { SlideLink } from './article-links.ts'
 import type { CitableBlock, CitedArticle } from './cited-article.ts'
 import type { SlideLine } from './slide-lines.ts'
 import type { UnknownName } from './unknown-names.ts'
+import type { FactProblem } from './unverified-facts.ts'
 import { toPlainText } from '../model/nodes.ts'
 import { findNodes } from '../model/tree.ts'
 import { findNumbers, isLooselySpelled, isSameNumber, listLeadingNumbers } from '../text/prose/numbers.ts'
@@ -40,6 +40,7 @@ export interface SlideClaims {
   counts: number[]
   /** Its picture may take its labels from a figure, which can't be read. */
   mayRedrawFigure?: boolean
+  warn: (problem: FactProblem) => void
 }
 
 /** The facts that a slide's check leaves to its caller, because they are reported together. */
@@ -57,6 +58,15 @@ interface FactCheckerOptions {
   /** The text of all `adds:` comments. A name in it is declared for every slide. */
   allAdditions: string
 }
+
+/** How a message refers to a fact. */
+const FACT_LABELS = {
+  'code-not-in-source': (code: string) => `\`${code}\``,
+  'name-not-in-source': (name: string) => (/^https?:/i.test(name) ? `the link ${name}` : `"${name}"`),
+  'number-not-in-source': (number: string) => `"${number}"`,
+  'quote-not-in-source': (quotation: string) => `the quotation "${quotation}"`,
+}
+type FactCode = keyof typeof FACT_LABELS
 
 const RE_QUOTATION = /"([^"]+)"|[“„]([^“”„]+)[”“]|«([^«»]+)»|「([^「」]+)」/g
 
@@ -176,7 +186,7 @@ export function createFactChecker(
     return [...inUrl, ...repeated.map(({ text }) => text).filter(text => !inUrl.includes(text))]
   }
 
-  return ({ lines, passage, additions, counts, mayRedrawFigure }) => {
+  return ({ lines, passage, additions, counts, mayRedrawFigure, warn }) => {
     const drawn = passage.flatMap(({ node, first }) => listDrawingLines(node, first)).map(({ text }) => text)
     const texts = [
       ...new Set([
@@ -201,12 +211,13 @@ export function createFactChecker(
 
     /** Warns unless the passage has the fact, and says where else the article has it, if that is likely to be meant. */
     const requireFact = (
-      code: DiagnosticCode,
-      label: string,
+      code: FactCode,
+      fact: string,
       place: SlideLine,
       isIn: (text: string) => boolean,
       isLikely = isIn,
     ) => {
+      const label = FACT_LABELS[code](fact)
       if (texts.some(isIn) || (code === 'quote-not-in-source' && isIn(joinPassage()))) return
       if (code === 'name-not-in-source' && isIn(allAdditions)) return
       if (code === 'code-not-in-source' && earlierCode.some(isIn)) return
@@ -216,12 +227,13 @@ export function createFactChecker(
         return
       }
 
+      const { line, file } = place
       const others = blocks.filter(({ fullText }) => isIn(fullText))
       const other = others.find(({ fullText }) => isLikely(fullText))
       const missing = `is not in the ${others.length > 0 ? 'cited passage' : 'article'}`
       if (other && code === 'code-not-in-source') {
         const fix = `If you mean that code, ${describeCitation(other, blocks)}`
-        return report.warn(place.line, `${label} ${missing}, but ${other.place}. ${fix}`, code, place.file)
+        return warn({ fact, code, message: `${label} ${missing}, but ${other.place}. ${fix}`, line, file })
       }
 
       // Citing the other block would also silence a real error, so the author must see what it says.
@@ -232,12 +244,12 @@ export function createFactChecker(
       const problem = other ? `${missing}, but in ${elsewhere}` : missing
 
       if (code === 'name-not-in-source') unconfirmed.names.push({ label, problem, message, place })
-      else report.warn(place.line, message, code, place.file)
+      else warn({ fact, code, message, line, file })
     }
     /** Like `requireFact`, for words that a translation changes. */
-    const requireWording: typeof requireFact = (code, label, place, isIn) => {
-      if (!isTranslation) requireFact(code, label, place, isIn)
-      else if (![...texts, allAdditions].some(isIn)) unconfirmed.translated.push(label)
+    const requireWording: typeof requireFact = (code, fact, place, isIn) => {
+      if (!isTranslation) requireFact(code, fact, place, isIn)
+      else if (![...texts, allAdditions].some(isIn)) unconfirmed.translated.push(FACT_LABELS[code](fact))
     }
     const listShownNumbers = () => lines.flatMap(({ text }) => readNumbers(text, language))
     const isAdded = (number: FoundNumber) => readNumbers(additions, language).some(added => isSame(number, added))
@@ -333,7 +345,7 @@ export function createFactChecker(
           number.value.length > 2 ||
           getNumbers(other).some(known => isSame(number, known) && known.unit && number.unit) ||
           areRelated(prose.replace(number.text, ''), other)
-        requireFact('number-not-in-source', `"${number.text}"`, line, isIn, isLikely)
+        requireFact('number-not-in-source', number.text, line, isIn, isLikely)
       }
     }
 
@@ -354,12 +366,12 @@ export function createFactChecker(
         const isInLink = links.some(link => isIn(link.text) && isIn(link.articleText))
         const requireName = RE_ACRONYM.test(name) && !inlineCode.includes(name) ? requireWording : requireFact
         if (!isInLink && !texts.some(isIn) && !isUsedThroughout(name))
-          requireName('name-not-in-source', `"${name}"`, line, isIn)
+          requireName('name-not-in-source', name, line, isIn)
       }
       // A slide may name who or what the whole article is about.
       for (const name of findProperNames(prose, language)) {
         const isIn = (other: string) => getNameTest(other)(name)
-        if (!isIn(wholeText) && !hasNameForm(name)) requireWording('name-not-in-source', `"${name}"`, line, isIn)
+        if (!isIn(wholeText) && !hasNameForm(name)) requireWording('name-not-in-source', name, line, isIn)
       }
     }
 
@@ -376,7 +388,7 @@ export function createFactChecker(
 
       const isShellCode = lang ? isShell({ lang }) : citesShell
       for (const { text, offset, pattern } of splitCode(parts.map(({ code }) => code).join('\n'), isShellCode))
-        requireFact('code-not-in-source', `\`${text}\``, locate(offset), other => pattern.test(getCode(other)))
+        requireFact('code-not-in-source', text, locate(offset), other => pattern.test(getCode(other)))
     }
 
     for (const line of lines.filter(line => !stepBadges.includes(line) && !ticks.includes(line))) {
@@ -393,13 +405,11 @@ export function createFactChecker(
       checkProse(removeSeries(removeSteps(line)), line)
       for (const url of listWebLinks(node).filter(url => !articleLinks.has(url))) {
         const isIn = (other: string) => other.toLowerCase().includes(normalizeUrl(url))
-        if (!isIn(wholeText)) requireFact('name-not-in-source', `the link ${url}`, line, isIn)
+        if (!isIn(wholeText)) requireFact('name-not-in-source', url, line, isIn)
       }
       for (const quotation of line.isDiagram ? [] : findQuotations(line)) {
         const key = foldText(quotation)
-        requireWording('quote-not-in-source', `the quotation "${quotation.trim()}"`, line, other =>
-          getKey(other).includes(key),
-        )
+        requireWording('quote-not-in-source', quotation.trim(), line, other => getKey(other).includes(key))
       }
     }
     return unconfirmed

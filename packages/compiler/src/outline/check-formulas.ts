@@ -2,9 +2,12 @@ import type { Reporter } from '../model/diagnostics.ts'
 import type { CitableBlock } from './cited-article.ts'
 import type { Formula } from './compare-formulas.ts'
 import type { SlideLine } from './slide-lines.ts'
+import type { FactProblem } from './unverified-facts.ts'
 import { collapseWhitespace } from '../text/collapse-whitespace.ts'
 import { foldText } from '../text/prose/words.ts'
 import { createFormulaMatcher, listFormulas, removePunctuation } from './compare-formulas.ts'
+
+type Warn = (problem: FactProblem) => void
 
 const RE_NUMBER = /\d+(?:\.\d+)?/g
 
@@ -21,26 +24,27 @@ function isDeclared({ value, data }: Formula, additions: string): boolean {
 export function createFormulaChecker(
   blocks: readonly CitableBlock[],
   report: Reporter,
-): (lines: readonly SlideLine[], additions: string) => void {
+): (lines: readonly SlideLine[], additions: string, warn: Warn) => void {
   const matchFormula = createFormulaMatcher(blocks)
 
-  function checkFormula(formula: Formula, line: number, additions: string): void {
+  function checkFormula(formula: Formula, line: number, additions: string, warn: Warn): void {
     const unknown = matchFormula(formula, additions.match(RE_NUMBER) ?? [])
     if (!unknown) return
 
     const { original } = unknown
     if (original) {
       const problem = `${quoteFormula(formula)} differs from ${quoteFormula(original.formula)} ${original.block.place}`
-      report.warn(line, `${problem}. Correct it, or declare it with <!-- adds: … -->`, 'formula-not-in-source')
+      const message = `${problem}. Correct it, or declare it with <!-- adds: … -->`
+      warn({ fact: removePunctuation(formula.value), code: 'formula-not-in-source', message, line })
     } else {
       report.notify(line, `not checked: ${quoteFormula(formula)}. The article has no such formula`, 'author-addition')
     }
   }
 
-  return (lines, additions) => {
+  return (lines, additions, warn) => {
     const lineByFormula = new Map(lines.flatMap(({ node, line }) => listFormulas(node).map(formula => [formula, line])))
     for (const [formula, line] of lineByFormula) {
-      if (!isDeclared(formula, additions)) checkFormula(formula, line, additions)
+      if (!isDeclared(formula, additions)) checkFormula(formula, line, additions, warn)
     }
   }
 }

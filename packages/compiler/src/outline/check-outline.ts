@@ -6,6 +6,7 @@ import type { CitableBlock, CitedArticle } from './cited-article.ts'
 import type { Outline, OutlineComment } from './read-outline.ts'
 import type { SlideLine } from './slide-lines.ts'
 import type { UnknownName } from './unknown-names.ts'
+import type { FactProblem, FactReporter } from './unverified-facts.ts'
 import { getPlacedBlocks, getRole } from '../layout/layouts/registry.ts'
 import { createText } from '../model/nodes.ts'
 import { createParagraph } from '../model/slide.ts'
@@ -26,6 +27,8 @@ export interface CheckedSlide {
   passage: CitableBlock[]
   /** It has citations, and all of them were found. */
   isCited?: boolean
+  /** It is compared with the whole article instead. */
+  needsNoCitation?: boolean
   repeatsPrivateText?: boolean
   /** Not reported yet, because one warning lists a name's uses on all slides. */
   names?: UnknownName[]
@@ -36,6 +39,7 @@ export interface CheckedSlide {
 interface SlideCheckerOptions extends Pick<Outline, 'coverLines'> {
   language: string
   allComments: readonly OutlineComment[]
+  factReporter: FactReporter
 }
 
 const MAX_WORDS = 45
@@ -94,7 +98,7 @@ function listTitleLines(slide: Slide, coverLines: Outline['coverLines']): SlideL
 export function createSlideChecker(
   outline: Article,
   cited: CitedArticle,
-  { language, allComments, coverLines }: SlideCheckerOptions,
+  { language, allComments, coverLines, factReporter }: SlideCheckerOptions,
 ): (slide: Slide, comments: readonly OutlineComment[]) => CheckedSlide {
   const { report, bodyLine } = outline
   const { blocks, imagePaths } = cited
@@ -175,6 +179,7 @@ export function createSlideChecker(
     const citations = comments.filter(({ name }) => name === 'from')
     const added = comments.filter(({ name }) => name === 'adds')
     const additions = joinAdditions(added)
+    const warn = (problem: FactProblem) => factReporter.warn(line, problem)
 
     // Every other warning quotes the slide, and so would print the private text.
     const leaks = lines.map(findPrivateText)
@@ -201,7 +206,7 @@ export function createSlideChecker(
       )
     if (citations.length > 0 && citations.every(isNone)) return { ...checked, passage: [] }
 
-    checkFormulas(claims, additions)
+    checkFormulas(claims, additions, warn)
 
     const { cited: indexes, isComplete } = resolveCitations(
       citations.filter(one => !isNone(one)),
@@ -215,7 +220,14 @@ export function createSlideChecker(
       const passage = getPassage(checkFigures(lines, indexes, additions))
       const counts = countItems([...shown, ...passage.map(({ node }) => node)])
       const mayRedrawFigure = hasUnshownFigure(lines, passage)
-      const { names, labels, translated } = checkFacts({ lines: claims, passage, additions, counts, mayRedrawFigure })
+      const { names, labels, translated } = checkFacts({
+        lines: claims,
+        passage,
+        additions,
+        counts,
+        mayRedrawFigure,
+        warn,
+      })
       if (labels.length > 0) {
         const message = `not checked: ${labels.join(', ')}. The cited text lacks these labels, so compare them with its figure`
         report.notify(line, message, 'labels-not-checked')
@@ -225,8 +237,8 @@ export function createSlideChecker(
     // These need no citation, so the whole article is their source.
     if (role === 'cover' || role === 'divider' || isClosingSlide(slide)) {
       const counts = role === 'divider' ? [++dividers] : []
-      const { names, translated } = checkFacts({ lines: claims, passage: blocks, additions, counts })
-      return { ...checked, passage: [], names, translated }
+      const { names, translated } = checkFacts({ lines: claims, passage: blocks, additions, counts, warn })
+      return { ...checked, passage: [], needsNoCitation: true, names, translated }
     }
 
     const message = 'this slide cites nothing. Add <!-- from: "six words of the article" --> or <!-- from: none -->'

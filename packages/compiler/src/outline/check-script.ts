@@ -6,6 +6,7 @@ import type { CheckedSlide } from './check-outline.ts'
 import type { CitedArticle } from './cited-article.ts'
 import type { OutlineComment } from './read-outline.ts'
 import type { SlideLine } from './slide-lines.ts'
+import type { FactReporter } from './unverified-facts.ts'
 import { getPlacedBlocks } from '../layout/layouts/registry.ts'
 import { countLineBreaks } from '../model/count-line-breaks.ts'
 import { getStartLine, toPlainText } from '../model/nodes.ts'
@@ -26,6 +27,7 @@ interface ScriptCheckerOptions {
   allComments: readonly OutlineComment[]
   /** Finds the comments below the heading above a line. */
   findComments: (line: number) => OutlineComment[]
+  factReporter: FactReporter
 }
 
 /** Such as "line 3" or "rows 2 and 4", which say where to look. */
@@ -86,7 +88,7 @@ function listReadableText(slide: Slide, { lines }: CheckedSlide): string[] {
 export function createScriptChecker(
   outline: Article,
   cited: CitedArticle,
-  { language, allComments, findComments }: ScriptCheckerOptions,
+  { language, allComments, findComments, factReporter }: ScriptCheckerOptions,
 ): (slide: Slide, checked: CheckedSlide) => UnconfirmedFacts[] {
   const { report } = outline
   const checkFacts = createFactChecker(cited, outline, { language, allAdditions: joinAdditions(allComments) })
@@ -111,6 +113,7 @@ export function createScriptChecker(
       passage,
       additions: [joinAdditions(comments), ...listReadableText(slide, checked)].join('\n'),
       counts: countItems([...getPlacedBlocks(slide), ...checked.passage.map(({ node }) => node)]),
+      warn: problem => factReporter.warn(line, problem),
     })
   }
 

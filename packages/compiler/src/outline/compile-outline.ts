@@ -10,14 +10,17 @@ import type { Slide } from '../model/slide.ts'
 import type { CheckedSlide } from './check-outline.ts'
 import type { CitableBlock, CitedArticle } from './cited-article.ts'
 import type { Outline, OutlineComment } from './read-outline.ts'
+import type { StandaloneOutline } from './standalone-reading.ts'
+import type { FailedFact } from './unverified-facts.ts'
 import { compileWithHooks } from '../compile.ts'
+import { getRole } from '../layout/layouts/registry.ts'
 import { listRelativeLinks, mapLinkTargets } from '../layout/links/link-targets.ts'
 import { getStartLine } from '../model/nodes.ts'
 import { isScript } from '../model/scripts.ts'
 import { findNodes } from '../model/tree.ts'
 import { listFigureUrls } from '../text/prose/words.ts'
+import { RE_CROP } from '../transform/images/parse-region.ts'
 import { allowPhotos } from '../transform/images/photo-lookup.ts'
-import { RE_CROP } from '../transform/images/resolve-images.ts'
 import { summarizeArticleWarnings } from './article-warnings.ts'
 import { attachPassage } from './attach-passage.ts'
 import { buildOutlineSlides, isClosingSlide } from './build-outline-slides.ts'
@@ -26,12 +29,13 @@ import { createSlideChecker } from './check-outline.ts'
 import { createScriptChecker } from './check-script.ts'
 import { completeTimings, countMinutes, describeTiming } from './count-minutes.ts'
 import { createBlockLookup } from './drawing-blocks.ts'
-import { listOutlinePassages } from './list-outline-passages.ts'
+import { listOutlinePassages, listStandalonePassages } from './list-outline-passages.ts'
 import { isNone } from './read-outline.ts'
 import { listUncitedSections, reportCoverage } from './report-coverage.ts'
 import { reportNearMisses } from './report-near-misses.ts'
 import { describeTranslation, isSameLanguage, resolveArticleLanguage } from './translation.ts'
 import { reportUnknownNames } from './unknown-names.ts'
+import { createFactReporter } from './unverified-facts.ts'
 
 /** The content and citations of an outline's slide. */
 export interface SlideCitation {
@@ -43,14 +47,22 @@ export interface SlideCitation {
   passage: string[]
 }
 
+export interface OutlineCompileOptions extends CompileOptions {
+  /** Publishes the article too, as the outline's own key does. */
+  publishSource?: boolean
+}
+
 export interface OutlineDeck extends Deck {
   /** One for each slide. */
   citations: SlideCitation[]
-  /** What the reading view shows besides the article. */
+  /** What the reading view shows besides the article, or instead of it. */
   passages: OutlinePassage[]
+  /** Set unless the article is published too. */
+  standalone?: StandaloneOutline
+  failedFacts: FailedFact[]
   /** The headings of the article's sections that no slide cites. */
   uncitedSections: string[]
-  /** Set if the outline is a translation. */
+  /** Set if the outline is a translation, and publishes its article. */
   articleLanguage?: string
 }
 
@@ -68,6 +80,11 @@ function inheritMeta(own: ArticleMeta, { meta, title, language }: CitedArticle):
     look: { ...meta.look, ...own.look },
     draft: meta.draft,
   }
+}
+
+/** Of an unpublished article's front matter, only what the cover shows may describe the site. */
+function omitSourceMeta(meta: ArticleMeta, own: ArticleMeta): ArticleMeta {
+  return { ...meta, tags: own.tags, description: meta.subtitle ? own.description : meta.description }
 }
 
 /** Only `#` and `##` start a slide. A deeper heading is a label on it. */
@@ -120,7 +137,8 @@ function omitQuotedLeaks(warnings: Diagnostic[]): Diagnostic[] {
  * support is a warning. `options.minutes` replaces the outline's limit, and never removes slides.
  * @throws {ArticleError} with the file, the line and a suggested fix
  */
-export function compileOutline(outline: Outline, cited: CitedArticle, options: CompileOptions): OutlineDeck {
+export function compileOutline(outline: Outline, cited: CitedArticle, options: OutlineCompileOptions): OutlineDeck {
+  const publishesSource = outline.publishSource || Boolean(options.publishSource)
   const images = [
     ...cited.replacedImages.map(({ image }) => image),
     ...cited.blocks.flatMap(({ node }) => findNodes(node, 'image')),
@@ -139,6 +157,8 @@ export function compileOutline(outline: Outline, cited: CitedArticle, options: C
   let findComments: (line: number) => OutlineComment[] = () => []
   let checkFinalSlides: (slides: Slide[]) => void = () => {}
   let articleLanguage: string | undefined
+  let meta = cited.meta
+  let failedFacts: FailedFact[] = []
   const results = new Map<string, CheckedSlide>()
   const getKey = ({ id, source }: Slide) => `${source.first} ${id}`
   const getResult = (slide: Slide) => results.get(getKey(slide)) ?? { lines: [], passage: [] }
@@ -151,7 +171,9 @@ export function compileOutline(outline: Outline, cited: CitedArticle, options: C
       prepareArticle(article) {
         const tree = { ...article.tree, children: article.tree.children.map(demoteHeading) }
         findComments = groupComments(outline.comments, { ...article, tree })
-        return { ...article, tree, meta: inheritMeta(article.meta, cited) }
+        const inherited = inheritMeta(article.meta, cited)
+        meta = publishesSource ? inherited : omitSourceMeta(inherited, article.meta)
+        return { ...article, tree, meta }
       },
       createSlides(structure, context) {
         const { article, language } = context
@@ -164,11 +186,14 @@ export function compileOutline(outline: Outline, cited: CitedArticle, options: C
         const getComments = (slide: Slide) => (isClosingSlide(slide) ? [] : findComments(slide.source.first))
         const source = { ...cited, imagePaths, language: resolveArticleLanguage(cited, article, language) }
         articleLanguage = isSameLanguage(source.language, language) ? undefined : source.language
+        const factReporter = createFactReporter(article.report, findComments)
+        failedFacts = factReporter.failed
         const checks = {
           language,
           allComments: written.flatMap(getComments),
           coverLines: outline.coverLines,
           findComments,
+          factReporter,
         }
         const check = createSlideChecker(article, source, checks)
         const checkSlide = (slide: Slide) => results.set(getKey(slide), check(slide, getComments(slide)))
@@ -186,6 +211,12 @@ export function compileOutline(outline: Outline, cited: CitedArticle, options: C
           )
           reportNearMisses(final, structure.sections, context)
 
+          if (outline.comments.some(({ name }) => name === 'unverified')) {
+            const unchecked = final.filter(slide => !getResult(slide).isCited && !getResult(slide).needsNoCitation)
+            for (const slide of unchecked) factReporter.reportUnchecked(slide, getResult(slide))
+            factReporter.reportRemarks(outline.markdownWithCitations)
+          }
+
           if (articleLanguage) {
             const labels = facts.flatMap(({ translated = [] }) => translated)
             article.report.notify(1, describeTranslation(language, articleLanguage, labels), 'translation-not-checked')
@@ -196,7 +227,7 @@ export function compileOutline(outline: Outline, cited: CitedArticle, options: C
       finishSlides(slides) {
         checkFinalSlides(slides)
         return completeTimings(slides, pace).map(slide =>
-          attachPassage(slide, getResult(slide).passage, articleLanguage),
+          attachPassage(slide, getResult(slide).passage, publishesSource, articleLanguage),
         )
       },
       getMinutes: countMinutes,
@@ -224,15 +255,25 @@ export function compileOutline(outline: Outline, cited: CitedArticle, options: C
     const closest = Math.min(...distances)
     return closest === Infinity ? undefined : deck.slides[distances.indexOf(closest)]?.alias
   }
+  const dividers = deck.slides.filter(slide => getRole(slide) === 'divider')
+  const published = publishesSource
+    ? {
+        articleLanguage,
+        linkTargets: mapLinkTargets(cited.passages, findCitingSlide),
+        links: cited.blocks.flatMap(({ node }) => listRelativeLinks(node)),
+        passages: listOutlinePassages(deck.slides, checked, cited),
+      }
+    : {
+        standalone: { title: deck.title, meta, dividers: dividers.map(slide => slide.formerAlias ?? slide.alias) },
+        passages: listStandalonePassages(deck.slides, checked),
+      }
   const fromArticle = summarizeArticleWarnings(cited)
   return {
     ...deck,
-    articleLanguage,
-    linkTargets: mapLinkTargets(cited.passages, findCitingSlide),
-    links: cited.blocks.flatMap(({ node }) => listRelativeLinks(node)),
+    ...published,
+    failedFacts,
     remoteImages: [...deck.remoteImages, ...cited.remoteImages],
     citations: checked.map(slide => toCitation(slide, cited.blocks)),
-    passages: listOutlinePassages(deck.slides, checked, cited),
     uncitedSections: listUncitedSections(cited, citedBlocks),
     warnings: [
       ...outline.warnings,

@@ -9,10 +9,13 @@ import { isCaptionList } from '../model/blocks.ts'
 import { toPlainText } from '../model/nodes.ts'
 import { sortByOrder } from '../model/slide.ts'
 import { findNodes } from '../model/tree.ts'
+import { resolveBlockLanguage } from '../text/code/resolve-language.ts'
 import { sliceInline } from '../text/prose/split-sentences.ts'
 import { foldText, getFigureUrl } from '../text/prose/words.ts'
 import { parseQuiz } from '../transform/quiz/expand-quizzes.ts'
+import { isClosingSlide } from './build-outline-slides.ts'
 import { isDiagram } from './slide-lines.ts'
+import { STANDALONE_POSITION } from './standalone-reading.ts'
 
 type SlideContent = Pick<OutlinePassage, 'title' | 'blocks' | 'answer' | 'config'>
 
@@ -176,6 +179,25 @@ export function listOutlinePassages(
     if (content) passages.push({ ...content, config: { ...content.config, credit }, alias, after })
   }
   return passages
+}
+
+/** Lists all that the slides show, for a reading view without the article. The page has its own title and ending. */
+export function listStandalonePassages(slides: readonly Slide[], checked: readonly CheckedSlide[]): OutlinePassage[] {
+  return slides.flatMap((slide, index) => {
+    const { credit, task } = slide.config
+    const content = takeNewContent(slide, new Set(), true)!
+    const blocks = content.blocks.concat(slide.footerLink ?? [])
+    const isBare = (getRole(slide) === 'cover' || isClosingSlide(slide)) && blocks.length === 0 && !credit
+    if (isBare || checked[index]!.repeatsPrivateText) return []
+
+    const config = { ...content.config, credit, task }
+    return { ...content, blocks, config, alias: slide.formerAlias ?? slide.alias, after: STANDALONE_POSITION }
+  })
+}
+
+export function listOutlineCodeLanguages(passages: readonly OutlinePassage[] = []): string[] {
+  const blocks = passages.flatMap(({ blocks, answer }) => [...blocks, ...answer])
+  return findNodes(blocks, 'code').map(resolveBlockLanguage)
 }
 
 export function listOutlineImages(passages: readonly OutlinePassage[]): Image[] {

@@ -9,9 +9,9 @@ import { createLineLookup } from '../text/line-lookup.ts'
 import { extractDrawingBlocks, findClosingRemark, RE_FENCE } from './drawing-blocks.ts'
 import { findFrontmatter, hasScriptFlag, readKey } from './frontmatter-keys.ts'
 
-/** A `<!-- from: … -->` or `<!-- adds: … -->` comment. */
+/** A `<!-- from: … -->`, `<!-- adds: … -->` or `<!-- unverified: … -->` comment. */
 export interface OutlineComment {
-  name: 'from' | 'adds'
+  name: 'from' | 'adds' | 'unverified'
   value: string
   line: number
 }
@@ -21,6 +21,8 @@ export interface Outline {
   /** The article's path, relative to the outline. */
   source: string
   sourceLine: number
+  /** Its site and its handout have the article too. */
+  publishSource: boolean
   /** The speaking time that the slides must not exceed. */
   minutes?: { value: number; line: number }
   /** The time of a slide that doesn't set its own. */
@@ -40,7 +42,7 @@ export interface Outline {
   notices: Diagnostic[]
 }
 
-const RE_COMMENT = /<!--\s*(from|adds)\s*:((?:(?!<!--)[\s\S])*?)-->/gi
+const RE_COMMENT = /<!--\s*(from|adds|unverified)\s*:((?:(?!<!--)[\s\S])*?)-->/gi
 const RE_CITATION = /^<!--\s*from\s*:\s*["“]/m
 const TIME_EXAMPLES = { minutes: 10, minutesPerSlide: 0.75 }
 
@@ -72,6 +74,11 @@ export function removeWrapper(lines: string[], open: number, close: number): { k
   }
 }
 
+/** Podium escapes the code in a comment that it writes. */
+function unescapeComment(value: string): string {
+  return value.replaceAll('&lt;', '<').replaceAll('&gt;', '>')
+}
+
 /** Citations are taken out before parsing, so that no dialect or formula rule rewrites them. */
 function extractComments(text: string): Pick<Outline, 'markdown' | 'comments'> {
   const masked = maskCode(text)
@@ -81,9 +88,10 @@ function extractComments(text: string): Pick<Outline, 'markdown' | 'comments'> {
   const markdown = text.replace(RE_COMMENT, (comment, name: string, value: string, at: number) => {
     if (!masked.startsWith('<!--', at)) return comment
 
+    const words = value.replace(/\s+/g, ' ').trim()
     comments.push({
-      name: name.toLowerCase() === 'from' ? 'from' : 'adds',
-      value: value.replace(/\s+/g, ' ').trim(),
+      name: name.toLowerCase() as OutlineComment['name'],
+      value: name.toLowerCase() === 'from' ? words : unescapeComment(words),
       line: getLine(at) + 1,
     })
     return `<!-- ${comment.replace(/[^\n]/g, '')} -->`
@@ -141,6 +149,7 @@ export function readOutline(rawText: string, file: string): Outline | undefined 
   const outline: Outline = {
     source: source.value,
     sourceLine: source.line,
+    publishSource: readKey(lines, 'publishSource')?.value.toLowerCase() === 'true',
     coverLines: { title: readKey(lines, 'title')?.line, subtitle: subtitle?.line },
     ...extractComments(hasScripts ? convertScriptsToNotes(markdownWithCitations) : markdownWithCitations),
     markdownWithCitations,

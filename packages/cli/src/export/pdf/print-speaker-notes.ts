@@ -4,6 +4,7 @@ import type { PrintViewOptions } from './export-pdf.ts'
 import { writeFile } from 'node:fs/promises'
 import { resolve } from 'node:path'
 import { splitNotes } from '#formats/read-slides'
+import { withPrintTimeout } from '../../browser/timeout.ts'
 import { writeAtomically } from '../../safe-write/atomic-write.ts'
 import { withIsolatedTmpdir } from '../../safe-write/temporary-folder.ts'
 import { renderArticlePassages } from '../../slidev/import-article-text.ts'
@@ -46,7 +47,9 @@ async function printPages({ title, paper, ...options }: NotesPdfOptions): Promis
     await arrangeNotesPages(page, { title, paper, slides })
     await addAltTexts(page)
     await replaceVariableFonts(page)
-    const pdf = await page.pdf({ tagged: true, outline: true, preferCSSPageSize: true, printBackground: true })
+    const pdf = await withPrintTimeout(
+      page.pdf({ tagged: true, outline: true, preferCSSPageSize: true, printBackground: true }),
+    )
     assertNoFailures()
     return setPdfCreator(pdf)
   })

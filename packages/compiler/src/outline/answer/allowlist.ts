@@ -1,7 +1,7 @@
 import type { CitedArticle } from '../cited-article.ts'
 import { decodeUrl } from '../../model/decode-url.ts'
 import { findNodes } from '../../model/tree.ts'
-import { RE_CROP } from '../../transform/images/resolve-images.ts'
+import { RE_CROP } from '../../transform/images/parse-region.ts'
 
 /** What the prompt shows of an article, and so what an answer may use. */
 export interface Allowlist {
@@ -21,7 +21,7 @@ export function listAutolinks(text: string): string[] {
 }
 
 function normalizeImagePath(url: string): string {
-  return decodeUrl(url.replace(RE_CROP, '')).replace(/^\.\/(?!\/)/, '')
+  return decodeUrl(url).replace(/^\.\/(?!\/)/, '')
 }
 
 /** Letter case counts, because it leads elsewhere on a URL shortener. */
@@ -43,7 +43,8 @@ export function createAllowlist({ blocks, imagePaths }: CitedArticle, outlineLin
   const imageKeys = new Set(images.map(normalizeImagePath))
   const linkKeys = new Set(links.map(normalizeLink))
   return {
-    hasImage: url => imageKeys.has(normalizeImagePath(url)),
+    // Another crop of a cropped image could show what the article cuts away.
+    hasImage: url => [url, url.replace(RE_CROP, '')].some(path => imageKeys.has(normalizeImagePath(path))),
     hasLink: url => url.startsWith('#') || linkKeys.has(normalizeLink(url)),
   }
 }

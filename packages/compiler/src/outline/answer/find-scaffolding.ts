@@ -1,3 +1,4 @@
+import { removeHtmlComments } from '../../model/html-comments.ts'
 import { scanSource } from '../../parse/scanner/scan-source.ts'
 import { MASK, maskSpans } from '../../parse/scanner/spans.ts'
 import { extractDrawingBlocks } from '../drawing-blocks.ts'
@@ -64,10 +65,12 @@ function findLastLines(withoutComments: string, markup: string[]): Map<number, s
   )
 }
 
+const NUMBERED_TITLE = "the title has the slide's number. Remove it, and state a claim. Podium adds the cover itself"
+
 const PATTERNS = [
   {
     pattern: /^##? +[*_]*(?:slide|folie|diapo(?:sitiv[ae])?|слайд|スライド|幻灯片) *#?\d+[*_]*\s*(?:[:：.)–—-]|$)/i,
-    message: "the title has the slide's number. Remove it, and state a claim. Podium adds the cover itself",
+    message: NUMBERED_TITLE,
   },
   {
     pattern:
@@ -101,4 +104,12 @@ export function findScaffolding(outline: string, authorText = ''): { line: numbe
 
     return messages.filter(() => !authorText.includes(text.trim())).map(message => ({ line: index + 1, message }))
   })
+}
+
+/** Finds the lines that a model has addressed to the author. */
+export function findRemarks(outline: string, authorText?: string): { line: number; message: string; text: string }[] {
+  const lines = outline.split('\n')
+  return findScaffolding(outline, authorText)
+    .filter(({ message }) => message !== NUMBERED_TITLE)
+    .map(found => ({ ...found, text: removeHtmlComments(lines[found.line - 1]!).trim() }))
 }

@@ -3,7 +3,6 @@ import type { Article } from '../../model/article.ts'
 import type { ImageLookup } from '../../model/image-lookup.ts'
 import { createReporter } from '../../model/diagnostics.ts'
 import { getStartLine } from '../../model/nodes.ts'
-import { isRemoteUrl } from '../../model/remote-url.ts'
 import { findNodes } from '../../model/tree.ts'
 import { applyTransforms } from '../../transform/article-transform.ts'
 import { removeDarkVariants } from '../../transform/images/dark-variants.ts'
@@ -36,8 +35,7 @@ function repeatImages(article: Article): Article {
 }
 
 /**
- * Lists the public images that only 0.8.0 showed: dark variants, and local matches of images that are now downloaded.
- * Its prompt offered them, so outlines use them.
+ * Lists the dark variants of public images, which only 0.8.0 showed. Its prompt offered them, so outlines use them.
  * @param original the article before normalization
  * @param blocks its normalized blocks
  */
@@ -47,17 +45,14 @@ export function listReplacedImages(
   { language, findImage }: ReplacedImageOptions,
 ): ReplacedImage[] {
   const transforms = ARTICLE_TRANSFORMS.map(transform => (transform === removeDarkVariants ? repeatImages : transform))
-  const findLocalImage: ImageLookup = url => (isRemoteUrl(url) ? { problem: 'is remote' } : findImage(url))
   const shown = new Set(findNodes(blocks, 'image').map(({ url }) => url))
 
-  return [findImage, findLocalImage].flatMap(lookup => {
-    const unreported = { ...original, report: createReporter(original.file) }
-    const article = applyTransforms(unreported, transforms, { language, findImage: lookup, diagrams: new Map() })
+  const unreported = { ...original, report: createReporter(original.file) }
+  const article = applyTransforms(unreported, transforms, { language, findImage, diagrams: new Map() })
 
-    return listPublicBlocks(article).flatMap(block =>
-      findNodes(block, 'image')
-        .filter(({ url }) => !shown.has(url))
-        .map(image => ({ image, line: getStartLine(block, article) })),
-    )
-  })
+  return listPublicBlocks(article).flatMap(block =>
+    findNodes(block, 'image')
+      .filter(({ url }) => !shown.has(url))
+      .map(image => ({ image, line: getStartLine(block, article) })),
+  )
 }

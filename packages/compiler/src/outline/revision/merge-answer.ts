@@ -5,6 +5,7 @@ import type { Draft, DraftSection, SlideNumbers } from './draft.ts'
 import type { Edit } from './parse-edits.ts'
 import { escapeScripts, extractScript } from '../answer/answer-scripts.ts'
 import { escapeRemarks } from '../answer/remarks.ts'
+import { removeExemptions } from '../answer/remove-exemptions.ts'
 import { removeStraySlides, removeUnnamedDrawings } from '../answer/remove-strays.ts'
 import { restrictDrawings, restrictFields, restrictSlides } from '../answer/restrict-answer.ts'
 import { findBlockName, findFreeName, mentionsDrawing, renameDrawing } from '../drawing-names.ts'
@@ -23,6 +24,8 @@ export interface MergeOptions {
   /** The front matter that the command line decides. */
   fixedFields: ReadonlyMap<string, string>
   findRefusal: RefusalFinder
+  /** The facts that the author's outline marks as unverified. */
+  unverified?: readonly string[]
 }
 
 export interface MergedAnswer {
@@ -97,7 +100,7 @@ function resolveEdits(
   return checkEdits(completed, sections, numbers) ?? completed
 }
 
-function readEdits({ slides }: Answer, removals: Removal[]): Edit[] {
+function readEdits(slides: string, removals: Removal[]): Edit[] {
   return parseEdits(escapeRemarks(escapeScripts(slides))).map(edit =>
     removeUnnamedDrawings({ ...edit, ...extractScript(edit.text) }, removals),
   )
@@ -151,10 +154,10 @@ async function replaceSections(
 export async function mergeAnswer(
   previous: Draft,
   answer: Answer,
-  { numbers, fixedFields, findRefusal }: MergeOptions,
+  { numbers, fixedFields, findRefusal, unverified = [] }: MergeOptions,
 ): Promise<MergedAnswer | Rejection> {
   const removals: Removal[] = []
-  const written = readEdits(answer, removals)
+  const written = readEdits(removeExemptions(answer.slides, unverified), removals)
   const isWhole = !numbers || (!previous.author && isWholeOutline(written) && !answer.lacksEndMarker)
   const edits = isWhole ? written : resolveEdits(written, answer, previous, numbers, removals)
   if ('reasons' in edits) return edits

@@ -113,7 +113,10 @@ export function readPublicSource(markdown: string, file: string, deck: Deck): Pu
 
   const lines = removePrivateComments(classified.text).split('\n')
   const definitionNodes = findDefinitions(parseMarkdown(lines.join('\n')).children)
-  const definitions = definitionNodes.map(({ type, identifier, position }) => ({
+  const isHidden = (line: number) =>
+    hidden.has(blocks.findLast(({ position }) => position && position.start.line <= line)!)
+  const usable = definitionNodes.filter(({ position }) => !isHidden(position!.start.line))
+  const definitions = usable.map(({ type, identifier, position }) => ({
     first: offset + position!.start.line,
     last: offset + position!.end.line,
     reference: `[${type === 'definition' ? '' : '^'}${identifier}]`,

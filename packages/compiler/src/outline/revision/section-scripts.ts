@@ -9,7 +9,7 @@ import { formatComment } from './draft.ts'
 const RE_HEADING = /^(?: {0,3}#.*|(?!<!--).+(?:\r\n?|\n)(?:=+|-+)[ \t]*(?!.))?/
 /** Nothing hides the place below these, and no directive waits for the next block there. */
 const RE_LEADING_COMMENTS =
-  /^(?:(?:[\r\n]\s*)?<!--\s*(?:from|adds|slide: *(?:end|credit|minutes))\b(?:(?!-->)[\s\S])*-->[ \t]*(?=[\r\n]|$))*/
+  /^(?:(?:[\r\n]\s*)?<!--\s*(?:from|adds|unverified|slide: *(?:end|credit|minutes))\b(?:(?!-->)[\s\S])*-->[ \t]*(?=[\r\n]|$))*/
 const RE_LINE_ENDING = /\r\n?|\n/g
 
 export function formatScript(script: string): string {

@@ -46,6 +46,8 @@ export async function servePrintPage(
   }
 
   async function respond(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    // A snap has its own /tmp, where a cached copy of the slides would stay.
+    response.setHeader('cache-control', 'no-store')
     const [path = ''] = request.url!.split('?')
     if (path === `${base}deck.json`) return void response.end((await pendingContent).json)
 

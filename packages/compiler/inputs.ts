@@ -2,4 +2,4 @@
 export { checkSlideOptions } from './src/layout/check-slide-options.ts'
 export { listCaptionIds } from './src/model/caption-ids.ts'
 export { decodeArticle, MAX_ARTICLE_BYTES } from './src/parse/decode-article.ts'
-export { isSecretFile } from './src/parse/includes/secret-files.ts'
+export { findSecretLines, isSecretFile } from './src/parse/includes/secret-files.ts'

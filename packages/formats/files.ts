@@ -8,6 +8,7 @@ export {
   isOutline,
   isPandocDocument,
 } from './src/converters/accepted-files.ts'
+export { maskInertText } from './src/converters/mask-latex.ts'
 export type {
   Crop,
   ImportedFile,

@@ -26,14 +26,15 @@ async function compileProject(entry: string, files: Record<string, string>) {
   return { deck, output: Object.values(readProject(join(folder, 'out'))).join() }
 }
 
-it('stores a photo once for all its crops, and counts it as shown', async () => {
+it('publishes a photo and its crop as two files, and counts it as shown', async () => {
   const svg = wrap(place('scan.svg#xywh=0,0,300,200') + place('./scan.svg', 'x="400" data-click="1"'))
   const { deck, output } = await compileProject('talk.outline.md', {
     'talk.outline.md': `${OUTLINE}\`\`\`svg [a.drawing.svg]\n${svg}\n\`\`\`\n`,
   })
 
   expect(deck.problems).toEqual([])
-  expect(output.match(/<image href="\.\/images\/scan-/g)).toHaveLength(2)
+  expect(output.match(/<image href="\.\/images\/scan-/g)).toHaveLength(1)
+  expect(output.match(/<image href="\.\/images\/detail-/g)).toHaveLength(1)
   expect(output.match(/ZQ-hand/g)).toHaveLength(1)
 })
 
@@ -76,12 +77,14 @@ it.each([
   expect(output).not.toContain('ZQ-hand')
 })
 
+const CROP = { url: './images/detail-1.jpg', wholeUrl: './images/scan-1.jpg', height: 100 }
+
 it.each([
-  ['0,0,150,100', []],
-  ['0,0,120,100', [{ code: 'image-enlarged', isNotice: true }]],
-  ['700,0,10,10', [{ message: expect.stringContaining("isn't cropped") }]],
-])('checks the crop %s', (region, problems) => {
-  expect(compileDrawing(wrap(place(`scan.jpg#xywh=${region}`)), { findPhoto })).toMatchObject({ problems })
+  [{ ...CROP, width: 150 }, []],
+  [{ ...CROP, width: 120 }, [{ code: 'image-enlarged', isNotice: true }]],
+  [{ problem: "can't be cropped" }, [{ code: 'image-not-cropped' }]],
+])('checks the crop %j', (found, problems) => {
+  expect(compileDrawing(wrap(place('scan.jpg#xywh=0,0,9,9')), { findPhoto: () => found })).toMatchObject({ problems })
 })
 
 it('keeps an SVG that embeds its image an ordinary image', () => {

@@ -33,7 +33,6 @@ it.each([
   [`- One ${IMAGE}\n- Two`, ''],
   [`| A | B |\n| - | - |\n| ${IMAGE} | Two |`, ''],
   [`[${IMAGE}](a.drawing.svg)`, ''],
-  ['![An entry](a.drawing.svg#xywh=0,0,99,99)', ''],
   ['<img src="a.drawing.svg">', ''],
   ['Text.', 'image: a.drawing.svg'],
   [IMAGE, 'logo: a.drawing.svg'],

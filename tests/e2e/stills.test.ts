@@ -11,7 +11,6 @@ import { resolveProjectPath } from '#base/paths'
 import { replaceImagesWithStills } from '../../packages/cli/src/export/pdf/image-stills.ts'
 import { replaceVideosWithStills } from '../../packages/cli/src/export/pdf/video-stills.ts'
 import { serveFolder } from '../../packages/cli/src/site/serve-folder.ts'
-import { cropImage } from '../../packages/formats/src/images/crop-image.ts'
 import { test } from './fixtures.ts'
 
 let browser: Browser
@@ -83,7 +82,10 @@ describe('an animation that starts and ends blank', () => {
     ['a.png', readFixture('animations/blocks.png')],
     ['a.webp', readFixture('animations/blocks.webp')],
     ['misnamed.jpg', gif],
-    ['cropped.svg', cropImage('#xywh=0,0,250,100', gif, { url: 'a.gif', width: 300, height: 100 })!.svg],
+    [
+      'nested.svg',
+      `<svg xmlns="http://www.w3.org/2000/svg" width="300" height="100"><image width="300" height="100" href="data:image/gif;base64,${Buffer.from(gif).toString('base64')}"/></svg>`,
+    ],
   ])('shows its fullest frame: %s', async (name, content) => {
     const page = await openImage(name, content)
     await replaceImagesWithStills(page)

@@ -53,8 +53,12 @@ describe.each(Object.entries(FORMATS))('%s', (path, create) => {
     for (const find of [findInCli, findInEditor]) {
       const image = find(path) as FoundImage
       expect(image).toMatchObject({ ...size, url: (findInCli(path) as FoundImage).url })
-      expect(find(`${path}#xywh=percent:0,0,100,50`)).toMatchObject({ ...size, height: size.height / 2 })
     }
+
+    const isRotatedAvif = path === 'a.avif' && orientation > 2 && orientation !== 4
+    expect(findInCli(`${path}#xywh=percent:0,0,100,50`)).toMatchObject(
+      isRotatedAvif ? { isCropFailure: true } : { ...size, height: size.height / 2 },
+    )
   })
 })
 

@@ -26,14 +26,13 @@ describe('an image with a web URL', () => {
     files.includes(url) ? { url: `./images${url}`, width: 400, height: 300 } : { problem: 'is missing' }
 
   it.each([
-    ['https://raw.githubusercontent.com/ann/ponds/main/docs/img/mill.png', true],
-    ['https://github.com/ann/ponds/blob/main/docs/img/mill.png?raw=true', true],
-    ['https://ponds.example.org/2024/img/lock.png', true],
-    ['https://example.org/other/frog.png', false],
-  ])('uses the matching local file: %s', (url, isLocal) => {
+    'https://raw.githubusercontent.com/ann/ponds/main/docs/img/mill.png',
+    'https://ponds.example.org/2024/img/lock.png',
+    'https://example.org/other/frog.png',
+  ])('stays a link, whatever local files there are: %s', url => {
     const { text, warnings } = compile(`## Mills\n\nOld ones.\n\n![The mill](${url})`, { file: 'a.md', findImage })
-    expect(text.includes('<img src="./images/')).toBe(isLocal)
-    expect(warnings).toHaveLength(isLocal ? 0 : 1)
+    expect(text).not.toContain('<img src="./images/')
+    expect(warnings).toMatchObject([{ code: 'remote-image' }])
   })
 })
 

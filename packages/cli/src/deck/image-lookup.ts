@@ -1,4 +1,5 @@
 import type { FoundImage, ImageLookup, PhotoLookup } from '#compiler'
+import type { CropSource } from '#formats/images'
 import { Buffer } from 'node:buffer'
 import { createHash } from 'node:crypto'
 import { readFileSync, statSync } from 'node:fs'
@@ -6,6 +7,7 @@ import { dirname, extname, join, relative, sep } from 'node:path'
 import { hashContent } from '#base/cache'
 import { rethrowUnlessSystemError } from '#base/errors'
 import { attachDrawingLeaks } from '#compiler'
+import { RE_CROP } from '#compiler/photos'
 import {
   decodeIncludedText,
   decodeUrl,
@@ -19,7 +21,6 @@ import { isDrawingFile, resolveDrawing } from '#diagrams/drawings'
 import { findIcon } from '#diagrams/icons'
 import {
   checkQuickTime,
-  cropImage,
   getPublishedExtension,
   hasLightInk,
   readDisplaySize,
@@ -29,6 +30,7 @@ import {
 import { isCopy, resolveCopyPaths } from '../remote-images/copies.ts'
 import { sanitizeSvg } from '../remote-images/sanitize-svg.ts'
 import { findOnDisk, parseAbsolutePath } from './absolute-path.ts'
+import { cropFoundImage } from './crop-found-image.ts'
 import { createGraphicsSearch } from './latex-graphics.ts'
 import { renderPdfFigure } from './pdf-figure.ts'
 import { createSiteResolver } from './resolve-site-generator-paths.ts'
@@ -68,12 +70,19 @@ export function createImageLookup(
   embedded?: ReadonlyMap<string, Uint8Array>,
 ): ImageFiles {
   const site = createSiteResolver(article)
-  const listGraphicsFiles = createGraphicsSearch(article)
+  const listGraphicsFiles = createGraphicsSearch(article, site)
   const files = new Map<string, Uint8Array>()
+  /** By URL. An image moves to `files` once a lookup returns it, so the original of a crop never does. */
+  const candidates = new Map<string, CropSource & { published: Uint8Array }>()
   const drawings = new Map<string, string>()
   const drawingSources = new Map<string, string>()
   const results = new Map<string, ReturnType<ImageLookup>>()
-  const addFile = (original: Uint8Array, name: string, extension: string): FoundImage | { problem: string } => {
+  const addFile = (
+    original: Uint8Array,
+    name: string,
+    extension: string,
+    pageWidth?: number,
+  ): ReturnType<ImageLookup> => {
     let size: { width: number; height: number }
     let bytes: Uint8Array
     try {
@@ -93,7 +102,7 @@ export function createImageLookup(
     const wrapped = wrapOrientedWebp(bytes)
     const hash = createHash('sha256').update(bytes).digest('hex').slice(0, 8)
     const file = `${name}-${hash}${wrapped ? '.svg' : getPublishedExtension(extension)}`
-    files.set(join(dirname(output), 'images', file), wrapped ?? bytes)
+    candidates.set(`./images/${file}`, { bytes: original, pageWidth, published: wrapped ?? bytes })
     const ink = lightInkByFile.getOrInsertComputed(file, () => hasLightInk(bytes)) ? { hasLightInk: true } : {}
     return { url: `./images/${file}`, ...size, ...ink }
   }
@@ -113,7 +122,7 @@ export function createImageLookup(
   }
   const addPdfFigure = (pdf: Uint8Array, name: string): ReturnType<ImageLookup> => {
     const page = renderPdfFigure(pdf)
-    return 'problem' in page ? page : { ...addFile(page.png, name, '.png'), isIndirect: true }
+    return 'problem' in page ? page : { ...addFile(page.bytes, name, '.png', page.pageWidth), isIndirect: true }
   }
   const readImage = (path: string, requestedPath = path): ReturnType<ImageLookup> => {
     const extension = extname(requestedPath).toLowerCase()
@@ -205,28 +214,27 @@ export function createImageLookup(
   }
   const lookupRegion: ImageLookup = url => {
     const whole = lookup(url)
-    if ('problem' in whole || whole.drawing) return whole
-    const crop = cropImage(url, files.get(join(dirname(output), whole.url))!, whole)
-    if (!crop) return whole
-    const detail = addFile(Buffer.from(crop.svg), 'detail', '.svg')
-    const { hasLightInk, isDownloaded, isIndirect, relativePath } = whole
-    return {
-      ...detail,
-      hasLightInk,
-      isDownloaded,
-      isIndirect,
-      relativePath,
-      wholeUrl: whole.url,
-    }
+    if ('problem' in whole || !RE_CROP.test(url)) return whole
+
+    const cropped = cropFoundImage(url, whole, candidates.get(whole.url))
+    if ('problem' in cropped) return cropped
+
+    const detail = addFile(cropped.bytes, 'detail', cropped.extension)
+    return 'url' in detail ? { ...cropped.image, url: detail.url } : detail
+  }
+  const publish = (found: ReturnType<ImageLookup>): ReturnType<ImageLookup> => {
+    if ('url' in found && !found.drawing)
+      files.set(join(dirname(output), found.url), candidates.get(found.url)!.published)
+    return found
   }
   return {
     files,
     drawings,
     requestedPaths: site.requestedPaths,
     find: (url, source, findPhoto) => {
-      if (source !== undefined) return addDrawing(source, url, findPhoto) ?? addInlineSvg(source)
+      if (source !== undefined) return addDrawing(source, url, findPhoto) ?? publish(addInlineSvg(source))
 
-      const found = results.getOrInsertComputed(url, lookupRegion)
+      const found = publish(results.getOrInsertComputed(url, lookupRegion))
       if (!findPhoto || 'problem' in found || !found.drawing?.photoUrls) return found
 
       const { file } = found.drawing

@@ -1,3 +1,4 @@
+import type { CropSource } from '#formats/images'
 import { Buffer } from 'node:buffer'
 import { spawnSync } from 'node:child_process'
 import process from 'node:process'
@@ -12,14 +13,20 @@ const FOLDER = 'pdf-figures'
 const TIMEOUT_MS = 60_000
 const MAX_PNG_BYTES = 64e6
 const FIX = 'Save the figure as PNG or SVG'
+const CACHE_INPUT = `width, then ${LONGEST_SIDE} px`
+
+function parseOutput(output: Buffer): CropSource {
+  const lineEnd = output.indexOf('\n')
+  return { bytes: output.subarray(lineEnd + 1), pageWidth: Number(output.toString('latin1', 0, lineEnd)) }
+}
 
 /** Draws a PDF's first page as a PNG. Lookups are synchronous and pdf.js isn't, so it runs in another process. */
-export function renderPdfFigure(pdf: Uint8Array): { png: Uint8Array } | { problem: string } {
+export function renderPdfFigure(pdf: Uint8Array): CropSource | { problem: string } {
   const key = `${FOLDER}/${hashContent(pdf)}.json`
-  const cached = readCache<string>(key, String(LONGEST_SIDE))
+  const cached = readCache<string>(key, CACHE_INPUT)
   if (cached) {
     touchCache(key)
-    return { png: Buffer.from(cached, 'base64') }
+    return parseOutput(Buffer.from(cached, 'base64'))
   }
 
   const { status, stdout, error } = spawnSync(process.execPath, [resolveProjectPath('bin/render-pdf.js')], {
@@ -34,6 +41,6 @@ export function renderPdfFigure(pdf: Uint8Array): { png: Uint8Array } | { proble
   if (status !== 0) return { problem: `is a damaged PDF, or has a password. ${FIX}` }
 
   pruneCache(FOLDER)
-  writeCache(key, String(LONGEST_SIDE), stdout.toString('base64'))
-  return { png: stdout }
+  writeCache(key, CACHE_INPUT, stdout.toString('base64'))
+  return parseOutput(stdout)
 }

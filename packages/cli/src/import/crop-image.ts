@@ -1,24 +1,36 @@
-import type { ImportOptions } from '#formats/files'
+import type { CropJob } from '#formats/images'
 import { Buffer } from 'node:buffer'
+import { createRequire } from 'node:module'
 import { imageSize } from 'image-size'
+import { getSvgSize } from '#compiler/utils'
+import { drawCrop, JPEG_QUALITY } from '#formats/images'
 
-const JPEG_QUALITY = 92
 /** Decoding takes four bytes per pixel. */
 const MAX_PIXELS = 100_000_000
+/** In px: four times the width of a slide, so that a part of it stays sharp. */
+const SVG_LONGEST_SIDE = 3920
+const RE_MARKUP = /^\s*</
 
-/** Crops with an optional dependency. Where it isn't installed, this rejects and the image is left out. */
-export const cropImage: ImportOptions['cropImage'] = async (bytes, crop, type) => {
-  const size = imageSize(bytes)
+/**
+ * Crops with an optional dependency. It is synchronous, as image lookups are.
+ * @throws {Error} if that isn't installed, or the image can't be decoded
+ */
+export function cropImage(bytes: Uint8Array, crop: CropJob['crop'], type: CropJob['type']): Uint8Array {
+  const { createCanvas, Image }: typeof import('@napi-rs/canvas') = createRequire(import.meta.url)('@napi-rs/canvas')
+  const text = new TextDecoder().decode(bytes)
+  const svgSize = RE_MARKUP.test(text) ? getSvgSize(text) : undefined
+  const size = svgSize ?? imageSize(bytes)
   if (size.width * size.height > MAX_PIXELS) throw new Error('the image is too large')
-  const { createCanvas, loadImage } = await import('@napi-rs/canvas')
-  const image = await loadImage(Buffer.from(bytes))
-  const left = Math.round(image.width * crop.left)
-  const top = Math.round(image.height * crop.top)
-  const width = Math.round(image.width * (1 - crop.right)) - left
-  const height = Math.round(image.height * (1 - crop.bottom)) - top
-  // An invalid size would give a canvas of the default size.
-  if (width < 1 || height < 1) throw new Error('nothing is left of the image')
-  const canvas = createCanvas(width, height)
-  canvas.getContext('2d').drawImage(image, -left, -top)
-  return type === 'image/jpeg' ? canvas.encode('jpeg', JPEG_QUALITY) : canvas.encode('png')
+
+  const image = new Image()
+  image.src = Buffer.from(bytes)
+  if (!image.complete || image.width === 0) throw new Error("the image can't be decoded")
+  if (svgSize) {
+    const scale = SVG_LONGEST_SIDE / Math.max(size.width, size.height)
+    image.width = Math.round(size.width * scale)
+    image.height = Math.round(size.height * scale)
+  }
+
+  const { canvas } = drawCrop(image, crop, (width, height) => createCanvas(width, height).getContext('2d'))
+  return type === 'image/jpeg' ? canvas.encodeSync('jpeg', 100 * JPEG_QUALITY) : canvas.encodeSync('png')
 }

@@ -7,10 +7,10 @@ import { isPandocDocument } from '#formats/files'
 import { cropImage } from './crop-image.ts'
 import { convertWithPandoc } from './pandoc.ts'
 
-async function convert(path: string, bytes: Uint8Array) {
+async function convert(path: string, bytes: Uint8Array, location: string) {
   try {
     return isPandocDocument(path)
-      ? await convertWithPandoc({ path, bytes })
+      ? await convertWithPandoc({ path, bytes }, location)
       : { ...(await unpack({ path, bytes }, { cropImage })), messages: [] }
   } catch (error) {
     if (error instanceof ArticleError) throw error
@@ -25,14 +25,17 @@ async function convert(path: string, bytes: Uint8Array) {
 
 /**
  * Converts a document to Markdown and images, in memory.
+ * @param file its name in diagnostics
+ * @param bytes its content
+ * @param path where it is, to find the files that it includes
  * @throws {ArticleError} if it can't be read
  */
-export async function importDocument(file: string, bytes: Uint8Array): Promise<ArticleSource> {
+export async function importDocument(file: string, bytes: Uint8Array, path = file): Promise<ArticleSource> {
   const {
     files: [article, ...images],
     warnings,
     messages,
-  } = await convert(file, bytes)
+  } = await convert(file, bytes, path)
   const notices = warnings.map(warning => formatImportWarning(warning, 'this file', getMessages('editor', 'en')))
   return {
     source: decodeArticle(article?.bytes ?? new Uint8Array(), file),

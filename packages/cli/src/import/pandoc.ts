@@ -8,10 +8,12 @@ import { MAX_UNPACKED_BYTES, unpack } from '#formats/documents'
 import {
   adaptPandocMarkdown,
   convertEmbeddedPdfs,
+  markAsCovered,
   prepareLatex,
   prepareOpenDocument,
   prepareRichText,
 } from '#formats/pandoc'
+import { expandLatexIncludes } from '../deck/latex-includes.ts'
 import { cropImage } from './crop-image.ts'
 import { embedPandocImages } from './embed-pandoc-images.ts'
 
@@ -27,6 +29,7 @@ const RE_LAYOUT_COMMAND =
   /^\\(?:documentclass|use\w+|set\w+|[vh]space|\w*pagestyle|label|geometry|hypersetup|begin|end|bibliographystyle)\b|^[^{]*$/
 /** In its sandbox, Debian's pandoc can't read the translations of terms such as "Abstract" either. */
 const RE_TRANSLATION_WARNING = /Could not load translations|has no translation defined/
+const RE_MISSING_INCLUDE = /Could not load include file (.+?) at /
 
 function runPandoc(file: string, input: Uint8Array, args: string[]): Promise<{ output: Uint8Array; log: string }> {
   const options = { encoding: 'buffer', timeout: TIMEOUT_SECONDS * 1000, maxBuffer: MAX_UNPACKED_BYTES } as const
@@ -83,28 +86,42 @@ function readMessages(log: string): string[] {
   return [...new Set(warnings), ...(skipped.length > 0 ? [`pandoc left out ${[...new Set(skipped)].join(', ')}`] : [])]
 }
 
+/** pandoc reports only the includes that it reaches, so a hidden one is never named. */
+function explainInclude(message: string, refusals?: ReadonlyMap<string, string>): string {
+  const requested = RE_MISSING_INCLUDE.exec(message)?.[1] ?? ''
+  const name = refusals?.has(requested) ? requested : requested.replace(/\.tex$/, '')
+  const cause = refusals?.get(name)
+  return cause ? `the include ${name} is left out. ${cause}` : message
+}
+
 /** @throws {ArticleError} if pandoc is missing or fails */
-export async function convertWithPandoc({ path, bytes }: ImportedFile): Promise<PandocResult> {
+export async function convertWithPandoc({ path, bytes }: ImportedFile, location = path): Promise<PandocResult> {
   const format = extname(path).slice(1).toLowerCase()
   if (format === 'rst' || format === 'tex') {
     const { text, encoding } = decodeText(bytes, path)
     const args = [`--from=${format === 'tex' ? 'latex' : 'rst'}`, `--to=${MARKDOWN}`, '--standalone', '--wrap=none']
     const removed = new Set<ImportWarningType>()
-    const source = format === 'tex' ? prepareLatex(text, removed) : text
+    const latex = format === 'tex' ? expandLatexIncludes(text, location) : undefined
+    const source = latex ? prepareLatex(latex.source, removed) : text
     const { output, log } = await runSandboxed(path, strToU8(source), [...args, '--shift-heading-level-by=1'])
     const guess = encoding === 'windows-1252' ? ['the file was read as Windows-1252: check its accents'] : []
     const markdown = adaptPandocMarkdown(strFromU8(output))
     return {
       files: [{ path, bytes: strToU8(format === 'tex' ? convertEmbeddedPdfs(markdown) : markdown) }],
       warnings: Array.from(removed, type => ({ type, locations: [] })),
-      messages: [...guess, ...readMessages(log)],
+      messages: [...guess, ...readMessages(log).map(message => explainInclude(message, latex?.refusals))],
     }
   }
   // These formats are styled by hand like Word documents, so they go through the same import.
   const found = new Set<ImportWarningType>()
-  const input = (format === 'odt' ? prepareOpenDocument : prepareRichText)(bytes, found)
+  let isCovered = false
+  const input =
+    format === 'odt' ? prepareOpenDocument(bytes, found, () => (isCovered = true)) : prepareRichText(bytes, found)
   const { output, log } = await convertToWord(path, input, format, found)
   const result = await unpack({ path: path.replace(/\w+$/, 'docx'), bytes: output }, { cropImage })
+  const [article] = result.files
+  if (isCovered && article) article.bytes = strToU8(markAsCovered(strFromU8(article.bytes)))
+
   const warnings = [...Array.from(found, type => ({ type, locations: [] })), ...result.warnings]
   return { ...result, warnings, messages: readMessages(log) }
 }

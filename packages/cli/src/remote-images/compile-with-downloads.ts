@@ -52,11 +52,10 @@ function suggestsDownload({ code, message }: Diagnostic): boolean {
   return (code === 'remote-image' || code === 'image-not-loaded') && message.includes('--download-images')
 }
 
-function describeFailure(article: string, { url, file, line, localMatch }: RemoteImage): Diagnostic {
+function describeFailure(article: string, { url, file, line }: RemoteImage): Diagnostic {
   const reason =
     failures.get(getCopyKey(article, url)) ?? `${getCopyStem(url)}.* is not a readable image. Delete it, and try again`
-  const fallback = localMatch ? `, so the local file ${localMatch} is shown` : ''
-  const message = `remote image ${truncateUrl(url)} wasn't downloaded${fallback}: ${reason}`
+  const message = `remote image ${truncateUrl(url)} wasn't downloaded: ${reason}`
   return { code: 'remote-image', file, line, message }
 }
 
@@ -71,8 +70,7 @@ export async function downloadImages(article: string, images: RemoteImage[]): Pr
 }
 
 /**
- * Downloads the remote images that a deck would show, and compiles it again. Each failure is a warning with its reason,
- * or a notice if a local file is shown instead.
+ * Downloads the remote images that a deck would show, and compiles it again. Each failure is a warning with its reason.
  * @param article the path of the article that gets the copies
  * @param draft the result without them
  * @param recompile must look for the images again
@@ -93,13 +91,10 @@ export async function compileWithDownloads<T extends { deck: Deck }>(
   if (listPendingUrls(article, deck.remoteImages).some(url => !urls.includes(url)))
     return compileWithDownloads(article, result, recompile)
 
-  const replaceSuggestions = (diagnostics: Diagnostic[], failed: RemoteImage[]): Diagnostic[] => [
-    ...diagnostics.filter(diagnostic => !suggestsDownload(diagnostic)),
-    ...failed.map(image => describeFailure(article, image)),
+  const warnings = [
+    ...deck.warnings.filter(warning => !suggestsDownload(warning)),
+    ...deck.remoteImages.map(image => describeFailure(article, image)),
   ]
-  const linked = deck.remoteImages.filter(({ localMatch }) => !localMatch)
-  const matched = deck.remoteImages.filter(({ localMatch }) => localMatch)
-  const warnings = replaceSuggestions(deck.warnings, linked)
-  const notices = replaceSuggestions(deck.notices, matched)
+  const notices = deck.notices.filter(notice => !suggestsDownload(notice))
   return { ...result, deck: { ...deck, warnings, notices } }
 }

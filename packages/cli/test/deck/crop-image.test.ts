@@ -8,20 +8,18 @@ import { createImageLookup } from '../../src/deck/image-lookup.ts'
 const folder = mkdtempSync(join(tmpdir(), 'podium-crop-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 writeFileSync(join(folder, 'a.svg'), '<svg xmlns="http://www.w3.org/2000/svg" width="800" height="400"/>')
-const { find, files } = createImageLookup(join(folder, 'a.md'), join(folder, 'slides.md'))
+const { find } = createImageLookup(join(folder, 'a.md'), join(folder, 'slides.md'))
 
 it.each([
-  ['percent:50,25,50,50', 400, 200, 'x="-400" y="-100"'],
-  ['100,50,200,100', 200, 100, 'x="-100" y="-50"'],
-  ['pixel:700,0,900,900', 100, 400, 'x="-700" y="0"'],
-])('crops an image to #xywh=%s', (region, width, height, offset) => {
-  const found = find(`a.svg#xywh=${region}`)
-  expect(found).toMatchObject({ width, height })
-  expect(new TextDecoder().decode(files.get(join(folder, 'url' in found ? found.url : '')))).toContain(offset)
+  ['percent:50,25,50,50', 400, 200],
+  ['100,50,200,100', 200, 100],
+  ['pixel:700,0,900,900', 100, 400],
+])('crops an image to #xywh=%s', (region, width, height) => {
+  expect(find(`a.svg#xywh=${region}`)).toMatchObject({ width, height, url: expect.stringMatching(/\.png$/) })
 })
 
-it.each(['percent:100,0,10,10', '0,0,0,10', '1.2.3,0,5,5', 'left'])('shows all of it for #xywh=%s', region => {
-  expect(find(`a.svg#xywh=${region}`)).toEqual(find('a.svg'))
+it.each(['percent:100,0,10,10', '0,0,0,10', '1.2.3,0,5,5', 'left'])('shows nothing for #xywh=%s', region => {
+  expect(find(`a.svg#xywh=${region}`)).toMatchObject({ isCropFailure: true })
 })
 
 it("takes a detail in an outline for the article's figure", () => {

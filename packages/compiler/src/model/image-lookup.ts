@@ -17,7 +17,7 @@ export interface DrawingProblem {
   message: string
   isNotice?: boolean
   /** Defaults to `drawing`. */
-  code?: 'image-enlarged'
+  code?: 'image-enlarged' | 'image-not-cropped'
 }
 
 /** A compiled `.drawing.svg`. */
@@ -37,6 +37,8 @@ export interface FoundDrawing {
   partKeys?: string[]
   /** The resolved URLs of the images in it. Undefined if its source has no `<image>`. */
   photoUrls?: string[]
+  /** The same, but for a crop, the URL that the whole image has. */
+  wholePhotoUrls?: string[]
   clicks: number
   /** Markers in its source that leave text public. */
   leaks?: Leak[]
@@ -54,6 +56,8 @@ export interface FoundImage {
   hasLightInk?: boolean
   /** Set if `#xywh=` cropped it: the URL that the whole image has. */
   wholeUrl?: string
+  /** With `wholeUrl`: the fraction that was cut from each edge of the stored pixels. */
+  crop?: Record<'left' | 'top' | 'right' | 'bottom', number>
   /** Why another machine may not find it, or not play it. */
   warning?: string
   /** Set if it was found by an absolute path on the author's disk: its path from the article. */
@@ -65,9 +69,10 @@ export interface FoundImage {
   isDownloaded?: boolean
 }
 
-/** Whether a lookup found an image by its plain path. */
-export function isPlainImage(found: FoundImage): boolean {
-  return found.relativePath === undefined && !found.isIndirect
+export interface ImageProblem {
+  problem: string
+  /** The image exists, but its crop can't be applied. */
+  isCropFailure?: boolean
 }
 
 /** An image on another site that would be shown if it had a copy. */
@@ -76,12 +81,10 @@ export interface RemoteImage {
   url: string
   file: string
   line: number
-  /** The local file with a similar path that is shown in its place. */
-  localMatch?: string
 }
 
-/** Resolves the `href` of a drawing's `<image>` to the whole image, if the article publishes it. */
-export type PhotoLookup = (href: string) => FoundImage | undefined
+/** Resolves the `href` of a drawing's `<image>` to its region of an image, if the article publishes that. */
+export type PhotoLookup = (href: string) => FoundImage | ImageProblem | undefined
 
 /** Resolves an article's image, or returns why it can't be used. `source` is a drawing's SVG, to use instead of its file. */
-export type ImageLookup = (url: string, source?: string, findPhoto?: PhotoLookup) => FoundImage | { problem: string }
+export type ImageLookup = (url: string, source?: string, findPhoto?: PhotoLookup) => FoundImage | ImageProblem

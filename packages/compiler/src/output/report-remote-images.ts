@@ -3,7 +3,6 @@ import type { Article } from '../model/article.ts'
 import type { ImageLookup, RemoteImage } from '../model/image-lookup.ts'
 import { CONTINUE, SKIP, visit } from 'unist-util-visit'
 import { locateLine } from '../model/article.ts'
-import { isMediaFile } from '../model/media.ts'
 import { getStartLine } from '../model/nodes.ts'
 import { isRemoteUrl, normalizeRemoteUrl } from '../model/remote-url.ts'
 import { hasNode } from '../model/tree.ts'
@@ -29,21 +28,11 @@ function listBlocksBelow(heading: RootContent, blocks: RootContent[]): RootConte
   return end < 0 ? rest : rest.slice(0, end)
 }
 
-function reportImage(article: Article, node: Nodes, url: string): RemoteImage[] {
+function reportImage(article: Article, node: Nodes, url: string): RemoteImage {
   const line = getStartLine(node, article)
-  const image = { url, ...locateLine(article, line) }
-  const localMatch = node.type === 'image' ? node.data?.localMatch : undefined
-  if (!localMatch) {
-    const fix = 'run with --download-images, or save it beside the article'
-    article.report.warn(line, `remote image ${truncateUrl(url)} becomes a link: ${fix}`, 'remote-image')
-    return [image]
-  }
-
-  const canDownload = !isMediaFile(localMatch)
-  const fix = canDownload ? 'run with --download-images' : 'save the right one beside the article'
-  const problem = `remote image ${truncateUrl(url)} is replaced by the local file ${localMatch}, which has a similar path`
-  article.report.notify(line, `${problem}. If that is the same file, use its path. Otherwise, ${fix}`, 'remote-image')
-  return canDownload ? [{ ...image, localMatch }] : []
+  const fix = 'run with --download-images, or save it beside the article'
+  article.report.warn(line, `remote image ${truncateUrl(url)} becomes a link: ${fix}`, 'remote-image')
+  return { url, ...locateLine(article, line) }
 }
 
 /** Reports the public remote images that have no copy, and returns them. */
@@ -58,7 +47,7 @@ export function reportRemoteImages(article: Article): RemoteImage[] {
 
   return [...filterBlocks(blocks), ...listAnswers(article)]
     .flatMap(findPlaceholders)
-    .flatMap(({ node, url }) => reportImage(article, node, url))
+    .map(({ node, url }) => reportImage(article, node, url))
 }
 
 /** Wraps the lookup of the cover's image and the logo, to collect those that are remote and have no copy. */

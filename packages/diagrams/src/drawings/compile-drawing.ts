@@ -21,6 +21,7 @@ export interface CompiledDrawing {
   labels: DrawingLabel[]
   partKeys: string[]
   photoUrls?: string[]
+  wholePhotoUrls?: string[]
   clicks: number
   problems: DrawingProblem[]
 }
@@ -90,6 +91,10 @@ function getPartKey(part: DrawingPart): string {
   return part.type === 'text' ? joinSpans(part) : `${part.name} ${getCenter(part.bounds).join(' ')}`
 }
 
+function getWholePhotoUrl(part: DrawingPart): string | [] {
+  return part.type === 'shape' && part.photo ? (part.photo.wholeUrl ?? part.photo.url) : []
+}
+
 function collectPhotoUrls(root: Element, parts: DrawingPart[]): string[] | undefined {
   const hasImage = Array.from(root.getElementsByTagName('*')).some(({ localName }) => localName === 'image')
   return hasImage ? parts.flatMap(part => (part.type === 'shape' && part.photo?.url) || []) : undefined
@@ -133,6 +138,7 @@ function compileRoot(root: Element, lookups: DrawingLookups): CompiledDrawing {
     labels,
     partKeys,
     photoUrls,
+    wholePhotoUrls: photoUrls && parts.flatMap(getWholePhotoUrl),
     clicks,
     problems: dedupeProblems([...problems, ...layoutProblems]),
   }

@@ -132,8 +132,14 @@ function addIcon(context: ReadContext, element: Element, name: string, style: Pa
 }
 
 function addPhoto(context: ReadContext, element: Element, style: PartStyle): void {
+  const photo = context.findPhoto!(readHref(element))!
+  if ('problem' in photo) {
+    context.problems.push({ line: getLine(element), message: `<image> ${photo.problem}`, code: 'image-not-cropped' })
+    return
+  }
+
   try {
-    const { part, problems } = readPhoto(element, style, context.findPhoto!(readHref(element))!)
+    const { part, problems } = readPhoto(element, style, photo)
     context.parts.push(part)
     context.problems.push(...problems)
   } catch (error) {

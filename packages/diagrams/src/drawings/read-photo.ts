@@ -3,7 +3,7 @@ import type { DrawingProblem, FoundImage } from '#compiler'
 import type { Region } from '#compiler/photos'
 import type { PartStyle, ShapePart } from './types.ts'
 import svgpath from 'svgpath'
-import { parseRegion } from '#compiler/photos'
+import { RE_CROP } from '#compiler/photos'
 import { flattenPath, getBounds } from './geometry.ts'
 import { DrawingError, getLine, isInRange, quote, readHref, readLength } from './parse-svg.ts'
 import { traceRoundedRect } from './read-shape.ts'
@@ -11,7 +11,7 @@ import { traceRoundedRect } from './read-shape.ts'
 const MAX_ENLARGEMENT = 2
 
 /** As in SVG, a missing side follows from the image's proportions. */
-function readBox(element: Element, region: Region): Region {
+function readBox(element: Element, region: FoundImage): Region {
   const ratio = region.width / region.height
   const width = readLength(element, 'width', readLength(element, 'height', region.height) * ratio)
   const height = readLength(element, 'height', width / ratio)
@@ -21,41 +21,31 @@ function readBox(element: Element, region: Region): Region {
   return { x: readLength(element, 'x'), y: readLength(element, 'y'), width, height }
 }
 
-function checkCrop(element: Element, { url }: FoundImage, crop: Region | undefined, zoom: number): DrawingProblem[] {
+function checkCrop(element: Element, crop: FoundImage, zoom: number): DrawingProblem[] {
   const line = getLine(element)
-  const [path = '', fragment] = readHref(element).split('#xywh=')
-  if (fragment === undefined) return []
-
-  if (!crop) {
-    const message = `${quote(path)} isn't cropped. Name a region inside it, such as #xywh=percent:50,0,50,100`
-    return [{ line, message }]
-  }
-
+  const path = readHref(element).replace(RE_CROP, '')
   const factor = Number(zoom.toFixed(2))
-  if (factor <= MAX_ENLARGEMENT || url.endsWith('.svg')) return []
+  if (factor <= MAX_ENLARGEMENT || !crop.wholeUrl || crop.wholeUrl.endsWith('.svg')) return []
 
   const size = `${Math.round(crop.width)} × ${Math.round(crop.height)}`
   const message = `the crop of ${quote(path)} has ${size} pixels, and is blurred at ${factor} times that size. Crop a larger part, or make its box smaller`
   return [{ line, message, code: 'image-enlarged', isNotice: true }]
 }
 
-/** Reads an `<image>` as a rectangle, which its region fills like `object-fit: cover`. */
+/** Reads an `<image>` as a rectangle, which it fills like `object-fit: cover`. */
 export function readPhoto(
   element: Element,
   style: PartStyle,
   image: FoundImage,
 ): { part: ShapePart; problems: DrawingProblem[] } {
-  const size = { width: image.width, height: image.height }
-  const crop = parseRegion(readHref(element), size)
-  const region = crop ?? { x: 0, y: 0, ...size }
-  const box = readBox(element, region)
+  const box = readBox(element, image)
 
-  const scale = Math.max(box.width / region.width, box.height / region.height)
+  const scale = Math.max(box.width / image.width, box.height / image.height)
   const whole = {
-    x: box.x + box.width / 2 - (region.x + region.width / 2) * scale,
-    y: box.y + box.height / 2 - (region.y + region.height / 2) * scale,
-    width: size.width * scale,
-    height: size.height * scale,
+    x: box.x + (box.width - image.width * scale) / 2,
+    y: box.y + (box.height - image.height * scale) / 2,
+    width: image.width * scale,
+    height: image.height * scale,
   }
 
   const [a, b, c, d] = style.matrix
@@ -76,7 +66,7 @@ export function readPhoto(
     path,
     outlines,
     arrowheads: [],
-    photo: { url: image.url, hasLightInk: image.hasLightInk, box, whole, radius },
+    photo: { url: image.url, wholeUrl: image.wholeUrl, hasLightInk: image.hasLightInk, box, whole, radius },
   }
-  return { part, problems: checkCrop(element, image, crop, scale * pixelsPerUnit) }
+  return { part, problems: checkCrop(element, image, scale * pixelsPerUnit) }
 }

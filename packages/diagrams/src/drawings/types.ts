@@ -57,7 +57,9 @@ export interface Photo {
   url: string
   hasLightInk?: boolean
   box: Region
-  /** Where the uncropped image would be. */
+  /** Set if it is a crop: the URL that the whole image has. */
+  wholeUrl?: string
+  /** Where the image would be if its box didn't clip it. */
   whole: Region
   radius: number
 }

@@ -1,6 +1,7 @@
 import type { create } from 'fontkit'
 import type { FoundImage, ImageLookup, PhotoLookup } from '#compiler'
 import type { FontLookup } from '#compiler/branding'
+import type { CropJob } from '#formats/images'
 import type { InputFile } from './types.ts'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
@@ -8,19 +9,23 @@ import { strToU8 } from 'fflate'
 import { attachDrawingLeaks } from '#compiler'
 import { isFontFile } from '#compiler/branding'
 import { findFontFamily } from '#compiler/measure'
+import { RE_CROP } from '#compiler/photos'
 import { decodeIncludedText, decodeUrl, getPlayerSize, getSvgSize, isMediaFile, isRemoteUrl } from '#compiler/utils'
 import { isDrawingFile, resolveDrawing } from '#diagrams/drawings'
 import { listCopyPaths } from '#formats/downloads'
 import {
   checkQuickTime,
-  cropImage,
+  describeCrop,
   getPublishedExtension,
   hasLightInk,
+  planCrop,
   readDisplaySize,
   readLatin1,
+  refuseCrop,
   stripMediaMetadata,
   wrapOrientedWebp,
 } from '#formats/images'
+import { cropImage } from './crop-image.ts'
 
 const RE_PDF = /^[^?#]*\.pdf(?:[?#]|$)/i
 const RE_DATA_URL = /^data:image\/(png|jpe?g|gif|webp);base64,(.+)$/i
@@ -32,6 +37,9 @@ export class InputFiles {
   readonly #bytes: Map<string, Uint8Array>
   /** By path. Stripping and hashing a video on every keystroke would be slow. */
   readonly #images = new Map<string, FoundImage>()
+  /** Data URLs, by image and crop. Undefined if the browser can't decode the image. */
+  readonly #crops = new Map<string, string | undefined>()
+  readonly #pendingCrops = new Map<string, CropJob>()
   #openFont: typeof create | undefined
 
   constructor(files: readonly InputFile[] = []) {
@@ -111,6 +119,35 @@ export class InputFiles {
     return drawing || describeImage(path, bytes)
   }
 
+  #findCrop(url: string, path: string, whole: FoundImage): ReturnType<ImageLookup> {
+    const source = { bytes: this.#bytes.get(path)! }
+    const job = planCrop(url, whole, source)
+    if ('problem' in job) return job
+
+    const key = JSON.stringify([whole.url, job.crop])
+    if (!this.#crops.has(key)) this.#pendingCrops.set(key, job)
+
+    const dataUrl = this.#crops.get(key)
+    if (!dataUrl) return refuseCrop('the web editor crops only bitmaps that it can decode')
+    return { ...describeCrop(whole, job, source), url: dataUrl }
+  }
+
+  get hasPendingCrops(): boolean {
+    return this.#pendingCrops.size > 0
+  }
+
+  /** Lookups are synchronous and a browser's codecs aren't, so this compiles again once new crops are ready. */
+  async compileWithCrops<T>(compile: () => Promise<T>): Promise<T> {
+    const result = await compile()
+    if (!this.hasPendingCrops) return result
+
+    for (const [key, job] of this.#pendingCrops) {
+      this.#crops.set(key, await createCropUrl(job).catch(() => undefined))
+      this.#pendingCrops.delete(key)
+    }
+    return this.compileWithCrops(compile)
+  }
+
   /**
    * Creates the compiler's image lookup.
    * @param found receives each image's path, by its name in the deck
@@ -136,14 +173,12 @@ export class InputFiles {
 
         const image = this.#images.get(path) ?? { ...this.#readImage(path), warning }
         this.#images.set(path, image)
+        const whole = isRemoteUrl(url) ? { ...image, isDownloaded: true } : image
+        if (RE_CROP.test(url)) return this.#findCrop(url, path, whole)
         if (image.drawing) return findPhoto && image.drawing.photoUrls ? this.#readImage(path, findPhoto) : image
 
         found[image.url] = path
-        const crop = url.includes('#') && cropImage(url, toPublishedBytes(this.#bytes.get(path)!), image)
-        const whole = isRemoteUrl(url) ? { ...image, isDownloaded: true } : image
-        if (!crop) return whole
-        const { svg, ...size } = crop
-        return { ...whole, ...size, url: `data:image/svg+xml;base64,${btoa(svg)}`, wholeUrl: image.url }
+        return whole
       } catch {
         // The image parsers have no common error type for a damaged file.
         return { problem: 'is not a readable image. Convert it to PNG or SVG' }
@@ -152,8 +187,8 @@ export class InputFiles {
   }
 }
 
-function toPublishedBytes(original: Uint8Array): Uint8Array {
-  return wrapOrientedWebp(original) ?? stripMediaMetadata(original)
+async function createCropUrl({ bytes, crop, type, finish }: CropJob): Promise<string> {
+  return `data:${type};base64,${btoa(readLatin1(finish(await cropImage(bytes, crop, type))))}`
 }
 
 /** It has no file, so the deck keeps a data URL. The asset store removes its metadata. */

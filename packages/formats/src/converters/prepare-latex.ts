@@ -1,9 +1,8 @@
 /** Removes what LaTeX wouldn't print but pandoc would: solutions, excluded environments, hidden frames and white text. */
 import type { WarningSink } from './types.ts'
+import { moveGraphicsOptions } from './latex-graphics.ts'
+import { maskInertText } from './mask-latex.ts'
 
-/** Comments and verbatim text, in which commands have no effect. */
-const RE_INERT =
-  /\\begin\{(verbatim|lstlisting|minted|comment)\*?\}[\s\S]*?(?:\\end\{\1\*?\}|$)|\\verb\*?([^a-z\s]).*?\2|\\[\\%{}]|%.*/g
 const RE_SOLUTION_NAME = /^(?:solutions?(?:or\w+|box)?|soln?|answers?|corrig[eé]|correction|reponse|loesung)\*?$/i
 const RE_EXCLUSION = /\\(?:exclude(?:comment|version)|NewEnviron(?=\{\w+\}\s*\{\s*\}))\{([^{}]+)\}/g
 /** Beamer's frames that are on no slide. */
@@ -12,8 +11,6 @@ const RE_NO_SLIDE = /^(?:\[[^\]]*\])?<(?:(?:presentation|beamer|all):)?0[|>]/
 const RE_NOT_CONDITIONAL = /^\\if(?:f|thenelse|toggle|bool|boolexpr|def|undef|strequal|strempty|blank|language)$/
 /** A definition, with its indented lines, that tests a switch or discards its content. */
 const RE_SWITCHED = /^(?:.|\n[ \t{])*?\\(?:if|comment|setbox)/
-const RE_GRAPHICS = /\\includegraphics\*?\s*\[([^\]]{0,500})\]\s*\{[^{}]*(?=\})/g
-const RE_PAGE_OPTION = /\bpage\s*=\s*\{?([\w\\]+)/
 const MAX_DEFINITION_LENGTH = 1000
 
 type Range = [start: number, end: number]
@@ -79,23 +76,9 @@ function findWhiteText(code: string): Range[] {
   return ranges
 }
 
-function maskInertText(source: string): string {
-  return source.replaceAll(RE_INERT, text => text.replaceAll(/./g, ' '))
-}
-
-/** pandoc drops the `page` option, and the PDF's first page would be published in place of that one. */
-function movePagesToFileNames(source: string): string {
-  const code = maskInertText(source)
-
-  return source.replaceAll(RE_GRAPHICS, (command, options: string, offset: number) => {
-    const page = RE_PAGE_OPTION.exec(options)?.[1]
-    return page && code[offset] === '\\' ? `${command}#page=${page}` : command
-  })
-}
-
 /** Line numbers are preserved. */
 export function prepareLatex(written: string, warnings: WarningSink): string {
-  const source = movePagesToFileNames(written)
+  const source = moveGraphicsOptions(written)
   const code = maskInertText(source)
   const printsAnswers =
     /\\printanswers(?:true)?\b|\\documentclass\s*\[[^\]]*\banswers\b/.test(code) && !/\\noprintanswers\b/.test(code)

@@ -4,11 +4,15 @@ import type { WarningSink } from './types.ts'
 import { XMLSerializer } from '@xmldom/xmldom'
 import { strToU8, zipSync } from 'fflate'
 import { isInvisibleOn, WHITE } from './colours.ts'
+import { isBlackOrWhite } from './covered-content.ts'
 import { listZipEntries } from './read-zip.ts'
 import { createSizeBudget } from './size-budget.ts'
 import { MAX_UNPACKED_BYTES } from './unpack.ts'
 import { MAX_XML_BYTES } from './word/convert.ts'
 import { findDescendants, getAttribute, getChildren, parsePart, removeElement } from './word/xml.ts'
+
+const SHAPES = ['rect', 'custom-shape', 'ellipse', 'circle', 'polygon', 'path', 'frame']
+const MIN_OPACITY_PERCENT = 80
 
 const readAttribute = (element: Element, name: string) => getAttribute(element, name)?.value ?? ''
 
@@ -65,6 +69,21 @@ function isLossy(element: Element, readStyle: StyleReader): boolean {
   )
 }
 
+/** Whether an element is a black or white shape without text, in front of content. */
+function isCoveringShape(element: Element, readStyle: StyleReader): boolean {
+  if (!SHAPES.includes(element.localName) || element.textContent?.trim()) return false
+  if (findDescendants(element, ['image', 'object']).length > 0) return false
+
+  const colour = readStyle(element, 'fill-color') ?? readStyle(element, 'background-color') ?? ''
+  const isFaint = Number.parseFloat(readStyle(element, 'opacity') ?? '') < MIN_OPACITY_PERCENT
+  const isOpaque = (readStyle(element, 'fill') ?? 'solid') === 'solid' && !isFaint
+
+  const isInline = readAttribute(element, 'anchor-type') === 'as-char'
+  const isWrapped = (readStyle(element, 'wrap') ?? 'run-through') !== 'run-through'
+  const isBehind = readStyle(element, 'run-through') === 'background'
+  return isOpaque && isBlackOrWhite(colour) && !isInline && !isWrapped && !isBehind
+}
+
 /** pandoc ignores the Title style, so the title becomes the only first-level heading. */
 function promoteTitle(content: Element): void {
   const derived = findDescendants(content, ['style']).filter(
@@ -85,7 +104,7 @@ function promoteTitle(content: Element): void {
   title.parentNode?.replaceChild(heading, title)
 }
 
-export function prepareOpenDocument(bytes: Uint8Array, warnings: WarningSink): Uint8Array {
+export function prepareOpenDocument(bytes: Uint8Array, warnings: WarningSink, onCovered?: () => void): Uint8Array {
   const entries = listZipEntries(bytes)
   const [spend, spendOnXml] = [createSizeBudget(MAX_UNPACKED_BYTES), createSizeBudget(MAX_XML_BYTES)]
   entries.forEach(({ name, size }) => (name.endsWith('.xml') ? spendOnXml : spend)(size))
@@ -110,6 +129,7 @@ export function prepareOpenDocument(bytes: Uint8Array, warnings: WarningSink): U
       warnings.add('unsupported-image')
       return removeElement(element)
     }
+    if (isCoveringShape(element, readStyle)) onCovered?.()
     const colours = readColours(element, inherited, readStyle)
     if (isInvisibleOn(colours.text, colours.background) && removeText(element)) warnings.add('invisible-text')
     if (isLossy(element, readStyle)) warnings.add('pandoc-formatting')

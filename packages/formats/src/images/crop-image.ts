@@ -1,33 +1,75 @@
-import type { FoundImage } from '#compiler'
-import { parseRegion } from '#compiler/photos'
-import { readLatin1 } from './bytes.ts'
+/** Removes cropped pixels from a file. Each platform decodes and encodes with its own canvas. */
+import type { Crop } from '../converters/types.ts'
+import { DEFAULT_ORIENTATION } from './exif-orientation.ts'
+import { readExifOrientation } from './orient-image.ts'
+import { isJpeg, stripJpeg } from './strip-jpeg.ts'
+import { isPng, stripPng } from './strip-png.ts'
+import { isWebp, stripWebp } from './strip-webp.ts'
 
-const SUBTYPES: Record<string, string> = { jpg: 'jpeg', svg: 'svg+xml' }
+export const JPEG_QUALITY = 0.92
+
+/** The arguments for a platform's `cropImage`. */
+export interface CropJob {
+  bytes: Uint8Array
+  crop: Crop
+  type: 'image/png' | 'image/jpeg'
+  /** Gives the result the orientation of the original. */
+  finish: (cropped: Uint8Array) => Uint8Array
+}
+
+interface Size {
+  width: number
+  height: number
+}
+
+/** What the 2D contexts of a browser and of Node have in common. */
+interface CropContext<Source> {
+  scale: (x: number, y: number) => void
+  roundRect: (x: number, y: number, width: number, height: number, radius: number) => void
+  clip: () => void
+  resetTransform: () => void
+  drawImage: (image: Source, x: number, y: number) => void
+}
+
+function setOrientation(bytes: Uint8Array, orientation: number): Uint8Array {
+  if (isJpeg(bytes)) return stripJpeg(bytes, orientation)
+  if (isWebp(bytes)) return stripWebp(bytes, orientation)
+  return isPng(bytes) ? stripPng(bytes, orientation) : bytes
+}
+
+/** `crop` refers to the pixels as stored. Some decoders would rotate them first, so they get no orientation. */
+export function createCropJob(original: Uint8Array, crop: Crop): CropJob {
+  return {
+    bytes: setOrientation(original, DEFAULT_ORIENTATION),
+    crop,
+    type: isJpeg(original) && !crop.radius ? 'image/jpeg' : 'image/png',
+    finish: cropped => setOrientation(cropped, readExifOrientation(original)),
+  }
+}
 
 /**
- * Wraps an image in an SVG that shows the region that `url` names, because only Chromium can crop an `<img>` in CSS.
- * The SVG contains the whole image.
- * @param url as written in the article
- * @param bytes the image, without metadata
- * @param image its URL in the deck, and its size
- * @returns undefined if `url` names no region of a still image
+ * Draws what a crop leaves of an image on a new canvas.
+ * @throws {Error} if it leaves nothing
  */
-export function cropImage(
-  url: string,
-  bytes: Uint8Array,
-  image: FoundImage,
-): ({ svg: string } & Pick<FoundImage, 'width' | 'height'>) | undefined {
-  const [, extension] = /\.(png|jpe?g|gif|svg|webp|avif)$/.exec(image.url) ?? []
-  const region = parseRegion(url, image)
-  if (!region || !extension) return undefined
+export function drawCrop<Source extends Size, Context extends CropContext<Source>>(
+  image: Source,
+  crop: Crop,
+  createContext: (width: number, height: number) => Context,
+): Context {
+  const left = Math.round(image.width * crop.left)
+  const top = Math.round(image.height * crop.top)
+  const width = Math.round(image.width * (1 - crop.right)) - left
+  const height = Math.round(image.height * (1 - crop.bottom)) - top
+  // An invalid size would give a canvas of the default size.
+  if (!(width >= 1 && height >= 1)) throw new Error('nothing is left of the image')
 
-  const { x, y, width, height } = region
-  const href = `data:image/${SUBTYPES[extension] ?? extension};base64,${btoa(readLatin1(bytes))}`
-  // The inner element clips. The outer one alone would show more of the image in a frame of another shape.
-  const svg =
-    `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}">` +
-    `<svg width="${width}" height="${height}">` +
-    `<image x="${-x}" y="${-y}" width="${image.width}" height="${image.height}" href="${href}"/></svg></svg>`
-
-  return { svg, width, height }
+  const context = createContext(width, height)
+  if (crop.radius) {
+    context.scale(width, height)
+    context.roundRect(0, 0, 1, 1, crop.radius)
+    context.clip()
+    context.resetTransform()
+  }
+  context.drawImage(image, -left, -top)
+  return context
 }

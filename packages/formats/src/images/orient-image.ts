@@ -14,7 +14,7 @@ const FIRST_TRANSPOSED = 5
 /** The linear part of the SVG matrix for each orientation, from 1 to 8. */
 const MATRICES = ['1 0 0 1', '-1 0 0 1', '-1 0 0 -1', '1 0 0 -1', '0 1 1 0', '0 1 -1 0', '0 -1 -1 0', '0 -1 1 0']
 
-function readExifOrientation(bytes: Uint8Array): number {
+export function readExifOrientation(bytes: Uint8Array): number {
   if (isJpeg(bytes)) return readJpegOrientation(bytes)
   if (isPng(bytes)) return readPngOrientation(bytes)
   return isWebp(bytes) ? readWebpOrientation(bytes) : DEFAULT_ORIENTATION
@@ -25,13 +25,20 @@ export function hasExifOrientation(bytes: Uint8Array): boolean {
   return readExifOrientation(bytes) !== DEFAULT_ORIENTATION
 }
 
-/** An AVIF's EXIF has no effect. Its `irot` property counts quarter turns instead. */
-function isTransposed(bytes: Uint8Array): boolean {
-  if (!isHeif(bytes)) return readExifOrientation(bytes) >= FIRST_TRANSPOSED
-
+/** An AVIF's EXIF has no effect. It has the properties `irot`, which counts quarter turns, and `imir` instead. */
+function readHeifProperty(bytes: Uint8Array, name: 'irot' | 'imir'): number | undefined {
   const meta = readBoxes(bytes, 0, bytes.length).find(({ type }) => type === 'meta')
-  const rotation = meta && findBox(bytes, { ...meta, body: meta.body + 4 }, 'iprp', 'ipco', 'irot')
-  return rotation !== undefined && bytes[rotation.body]! % 2 === 1
+  const property = meta && findBox(bytes, { ...meta, body: meta.body + 4 }, 'iprp', 'ipco', name)
+  return property && bytes[property.body]
+}
+
+export function isRotatedHeif(bytes: Uint8Array): boolean {
+  return isHeif(bytes) && (Boolean(readHeifProperty(bytes, 'irot')) || readHeifProperty(bytes, 'imir') !== undefined)
+}
+
+function isTransposed(bytes: Uint8Array): boolean {
+  if (isHeif(bytes)) return (readHeifProperty(bytes, 'irot') ?? 0) % 2 === 1
+  return readExifOrientation(bytes) >= FIRST_TRANSPOSED
 }
 
 /** @throws {Error} if the bytes aren't an image */

@@ -24,7 +24,7 @@ export function createPngChunk(type: string, data: Uint8Array): Uint8Array {
   return concatBytes([encodeUint32(data.length), body, encodeUint32(computeCrc32(body))])
 }
 
-function* readChunks(bytes: Uint8Array): Generator<{ type: string; chunk: Uint8Array }> {
+export function* readChunks(bytes: Uint8Array): Generator<{ type: string; chunk: Uint8Array }> {
   const view = createView(bytes)
   for (let offset = SIGNATURE.length; offset + 8 <= bytes.length;) {
     const type = readLatin1(bytes, offset + 4, 4)
@@ -40,9 +40,9 @@ export function readPngOrientation(bytes: Uint8Array): number {
   return exif ? readOrientation(exif.chunk.subarray(8, -4)) : DEFAULT_ORIENTATION
 }
 
-export function stripPng(bytes: Uint8Array): Uint8Array {
+export function stripPng(bytes: Uint8Array, orientation = readPngOrientation(bytes)): Uint8Array {
   const parts = [bytes.subarray(0, SIGNATURE.length)]
-  let exif = createOrientationExif(readPngOrientation(bytes))
+  let exif = createOrientationExif(orientation)
 
   for (const { type, chunk } of readChunks(bytes)) {
     // Browsers ignore an orientation that follows the pixels.

@@ -73,7 +73,7 @@ export function getFigureUrl({ url, data }: Image): string {
 
 /** A drawing also shows the figures that it contains. */
 export function listFigureUrls(image: Image): string[] {
-  return [getFigureUrl(image), ...(image.data?.svgDrawing?.photoUrls ?? [])]
+  return [getFigureUrl(image), ...(image.data?.svgDrawing?.wholePhotoUrls ?? [])]
 }
 
 /** Comparing only the start of each word ignores most inflections. */

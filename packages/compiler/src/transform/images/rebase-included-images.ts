@@ -8,7 +8,10 @@ const RE_ABSOLUTE_URL = /^(?:[a-z][\w+.-]*:|[/\\])/i
 /** Looks for an included file's images beside that file, if the article's folder doesn't have them. */
 export function rebaseIncludedImages(article: Article, { findImage }: NormalizeContext): Article {
   if (!findImage) return article
-  const isFound = (url: string) => 'url' in findImage(url)
+  const isFound = (url: string) => {
+    const found = findImage(url)
+    return 'url' in found || found.isCropFailure
+  }
 
   function rebaseImages<T extends Nodes>(root: T, folder: string): T {
     return rewriteTree(root, {

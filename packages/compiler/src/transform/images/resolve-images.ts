@@ -5,7 +5,6 @@ import type { FoundImage, ImageLookup } from '../../model/image-lookup.ts'
 import type { NormalizeContext } from '../article-transform.ts'
 import { isImageBlock } from '../../model/blocks.ts'
 import { formatLabel } from '../../model/generated-labels.ts'
-import { isPlainImage } from '../../model/image-lookup.ts'
 import { isMediaFile } from '../../model/media.ts'
 import { createText, getStartLine, withData } from '../../model/nodes.ts'
 import { isRemoteUrl, normalizeRemoteUrl } from '../../model/remote-url.ts'
@@ -14,8 +13,7 @@ import { restoreFormulaSource } from '../restore-formulas.ts'
 import { getAltText, getFileName, replaceImagesWithAlt } from './alt-text.ts'
 import { applyMediaOptions, chooseSource } from './apply-media-options.ts'
 import { hasOnlyBadges, isBadge, removeBadges, removeBlockBadges } from './badges.ts'
-
-export const RE_CROP = /#xywh=.*/
+import { RE_CROP } from './parse-region.ts'
 
 /**
  * Rewrites the URLs of local images for the deck and turns remote images without a copy into links. A missing image
@@ -28,12 +26,11 @@ export function resolveImages(article: Article, { language, findImage }: Normali
   const isDropped = (image: Image) => isBadge(image) || badgeRowImages.has(image)
   const getRemoteUrl = ({ url }: Image) => normalizeRemoteUrl(restoreFormulaSource(url, article.formulas))
 
-  const findDownloaded = (image: Image): FoundImage | undefined => {
+  const findDownloaded = (image: Image): ReturnType<ImageLookup> | undefined => {
     const found = isDropped(image) ? undefined : locate(getRemoteUrl(image))
-    return found && 'url' in found && found.isDownloaded ? found : undefined
+    return found && ('url' in found ? found.isDownloaded : found.isCropFailure) ? found : undefined
   }
-  const isOnWeb = (image: Image) =>
-    isRemoteUrl(image.url) && !findDownloaded(image) && !findLocalMatch(image.url, locate)
+  const isOnWeb = (image: Image) => isRemoteUrl(image.url) && !findDownloaded(image)
   const markLink = (link: Link, images: Image[]): Link => {
     const remoteImages = images
       .filter(image => isOnWeb(image) && !isDropped(image) && !isMedia(image))
@@ -59,19 +56,9 @@ export function resolveImages(article: Article, { language, findImage }: Normali
         article.report.notify(getStartLine(image, article), `poster ${truncateUrl(url)} ${problem}`, 'image-not-loaded')
       },
     })
-  const replaceWithLocalMatch = (image: Image): Image | undefined => {
-    if (!isRemoteUrl(image.url) || isBadge(image) || findDownloaded(image)) return undefined
-
-    const match = findLocalMatch(image.url, locate)
-    if (!match) return undefined
-    const remoteImages = isDropped(image) ? undefined : [getRemoteUrl(image)]
-    return showFile({ ...image, data: { ...image.data, localMatch: match.path, remoteImages } }, match.found)
-  }
   const replaceImage = (image: Image, linked: boolean): PhrasingContent => {
     const line = getStartLine(image, article)
     const label = getAltText(image).trim() || getFileName(image.url)
-    const localMatch = replaceWithLocalMatch(image)
-    if (localMatch) return localMatch
 
     const found = isRemoteUrl(image.url) ? findDownloaded(image) : locate(image.url)
     if (!found) return linkRemoteImage(image, label, linked)
@@ -79,7 +66,7 @@ export function resolveImages(article: Article, { language, findImage }: Normali
       article.report.warn(
         line,
         `image ${image.url.startsWith('data:') ? 'in a data URL' : truncateUrl(image.url)} ${found.problem}`,
-        'image-not-loaded',
+        found.isCropFailure ? 'image-not-cropped' : 'image-not-loaded',
       )
       return createText(label)
     }
@@ -87,12 +74,6 @@ export function resolveImages(article: Article, { language, findImage }: Normali
     if (found.relativePath) {
       const problem = `image ${getFileName(image.url)} has an absolute path, which other computers may not find`
       article.report.notify(line, `${problem}. Write ${found.relativePath.replaceAll(' ', '%20')}`, 'absolute-path')
-    }
-    if (RE_CROP.test(image.url) && !found.wholeUrl) {
-      const fix = found.drawing
-        ? 'Change the drawing instead'
-        : 'Name a region inside an image file, such as #xywh=percent:50,0,50,100'
-      article.report.notify(line, `${truncateUrl(image.url)} isn't cropped. ${fix}`, 'image-not-cropped')
     }
     return showFile({ ...image, alt: image.alt && getAltText(image) }, found)
   }
@@ -129,7 +110,7 @@ export function resolveImages(article: Article, { language, findImage }: Normali
   return { ...article, tree: { ...article.tree, children } }
 }
 
-export function withFile(image: Image, { url, drawing, isIndirect, ...data }: FoundImage): Image {
+export function withFile(image: Image, { url, drawing, isIndirect, crop, ...data }: FoundImage): Image {
   return {
     ...image,
     url,
@@ -154,28 +135,4 @@ function createPlaceholder(block: ImageBlock, altText: PhrasingContent, language
 export function truncateUrl(url: string): string {
   const line = url.replace(RE_CROP, '').replace(/\s+/g, ' ')
   return line.length > 80 ? `${line.slice(0, 79)}…` : line
-}
-
-/** Trailing URL segments that must match to identify a local file. */
-const MIN_MATCHING_SEGMENTS = 2
-
-/** The prefix of a file URL on a Git host: owner, repository and branch. */
-const RE_RAW =
-  /^(?:raw\.githubusercontent\.com\/[^/]+\/[^/]+|(?:github|gitlab|codeberg)\.\w+\/[^/]+\/[^/]+(?:\/-)?\/(?:blob|raw|tree))\/(?:refs\/heads\/)?[^/]+\//i
-
-/** Guesses the local file for a remote URL, since articles often link to their published location. */
-function findLocalMatch(url: string, locate: ImageLookup): { path: string; found: FoundImage } | undefined {
-  const location = url.replace(/^(?:https?:)?\/\//i, '').split(/[?#]/)[0]!
-  const isWhole = RE_RAW.test(location)
-  const parts = location
-    .replace(isWhole ? RE_RAW : /^[^/]*\//, '')
-    .split('/')
-    .filter(Boolean)
-  const tries = isWhole ? 1 : Math.max(0, parts.length - MIN_MATCHING_SEGMENTS + 1)
-  for (let from = 0; from < tries; from++) {
-    const path = `/${parts.slice(from).join('/')}`
-    const found = locate(path)
-    if (!('problem' in found) && isPlainImage(found)) return { path, found }
-  }
-  return undefined
 }

@@ -6,13 +6,14 @@ import type { FoundDrawing, FoundImage, ImageLookup } from '../../model/image-lo
 import { isMediaFile } from '../../model/media.ts'
 import { rewriteTree } from '../../model/tree.ts'
 import { findPublicNodes, listPublicBlocks } from '../public-content.ts'
+import { RE_CROP } from './parse-region.ts'
 import { allowPhotos } from './photo-lookup.ts'
-import { RE_CROP, withFile } from './resolve-images.ts'
+import { withFile } from './resolve-images.ts'
 
 interface PhotoTracker {
   /** The lookup to normalize the article with. */
   findImage?: ImageLookup
-  /** Lists the public still images of a normalized article, as it spells them. */
+  /** Lists the public still images of a normalized article, as it spells them, with their crops. */
   listPaths: (article: Article) => string[]
   /** Compiles each drawing that has an `<image>` again. */
   addToDrawings: (article: Article, photoPaths: readonly string[]) => Article
@@ -57,7 +58,7 @@ export function trackPhotos(lookup?: ImageLookup): PhotoTracker {
 
       return [...stills]
         .filter(([, { url }]) => published.has(url))
-        .map(([path, { relativePath }]) => relativePath ?? path.replace(RE_CROP, ''))
+        .map(([path, { relativePath }]) => (relativePath ? relativePath + (RE_CROP.exec(path)?.[0] ?? '') : path))
     },
 
     addToDrawings(article, photoPaths) {

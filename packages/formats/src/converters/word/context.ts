@@ -13,6 +13,8 @@ export interface PendingImage {
   node: Image
   part: string
   crop?: Crop
+  /** It is cropped to a shape that can't be applied, such as a star. */
+  hasUnknownShape: boolean
   paragraph?: Element
 }
 
@@ -28,6 +30,7 @@ export interface WordContext {
   /** What each `w:p` element became. */
   paragraphs: Map<Element, WordParagraph>
   images: PendingImage[]
+  coveringShapes: Element[]
   /** The open fields, outermost first. A field can span paragraphs. */
   fields: Field[]
   /** Reads the content of a text box or a table cell. */

@@ -7,6 +7,7 @@ import type { WordContext } from './context.ts'
 import type { Role } from './paragraphs.ts'
 import type { WordPackage } from './read-docx-parts.ts'
 import { strToU8 } from 'fflate'
+import { markAsCovered } from '../covered-content.ts'
 import { createImageFiles, getStem } from '../image-files.ts'
 import { formatFrontmatter, serializeImported } from '../serialize-markdown.ts'
 import { createSizeBudget } from '../size-budget.ts'
@@ -28,7 +29,7 @@ import { readStyles } from './styles.ts'
 import { findChild, findDescendants, getAttribute, getChildren } from './xml.ts'
 
 /** The state that all parts of a document share. */
-type DocumentState = Pick<WordContext, 'parts' | 'warnings' | 'images' | 'paragraphs'>
+type DocumentState = Pick<WordContext, 'parts' | 'warnings' | 'images' | 'coveringShapes' | 'paragraphs'>
 
 /** Parsed XML takes many times its size in memory. */
 export const MAX_XML_BYTES = 50_000_000
@@ -107,11 +108,18 @@ export async function convertWordDocument(
   const spendOnXml = createSizeBudget(MAX_XML_BYTES)
   entries.filter(({ name }) => /\.(?:xml|rels)$/i.test(name)).forEach(({ size }) => spendOnXml(size))
   const parts: WordPackage = new Map(entries.map(({ name, read }) => [name, read()]))
-  const state: DocumentState = { parts, warnings: createWarningLog(), images: [], paragraphs: new Map() }
+  const state: DocumentState = {
+    parts,
+    warnings: createWarningLog(),
+    images: [],
+    coveringShapes: [],
+    paragraphs: new Map(),
+  }
   const { frontmatter, blocks, paragraphsByPart } = readDocument(state)
   const imageFiles = createImageFiles(path)
   await storeImages(state, imageFiles, options, spend)
-  const text = formatFrontmatter(frontmatter) + serializeImported(blocks)
+  const markdown = formatFrontmatter(frontmatter) + serializeImported(blocks)
+  const text = state.coveringShapes.length > 0 ? markAsCovered(markdown) : markdown
   const locations = locateParagraphs(paragraphsByPart, state.paragraphs)
   return {
     files: [{ path: `${getStem(path)}.md`, bytes: strToU8(text) }, ...imageFiles.files],

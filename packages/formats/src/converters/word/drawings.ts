@@ -4,7 +4,9 @@ import type { Image, List, ListItem } from 'mdast'
 import type { WordContext } from './context.ts'
 import type { WordBlock } from './paragraphs.ts'
 import { createText } from '#compiler/source'
-import { isRotated, readCrop } from './images.ts'
+import { COVERED_COMMENT } from '../covered-content.ts'
+import { isCoveringShape } from './covering-shapes.ts'
+import { isRotated, readCornerRadius, readCrop } from './images.ts'
 import { readXmlPart } from './read-docx-parts.ts'
 import {
   findChild,
@@ -78,7 +80,8 @@ export function readDrawing(root: Element, context: WordContext): Drawing {
     if (name === 'a:blip' || name === 'v:imagedata') {
       const node: Image = { type: 'image', url: '', alt: alt.replaceAll(/\s+/g, ' ').trim() }
       const part = getTarget(element, 'r:embed') ?? getTarget(element, 'r:id') ?? ''
-      context.images.push({ node, part, crop: readCrop(element), paragraph: context.warnings.place })
+      const hasUnknownShape = readCornerRadius(element) === undefined
+      context.images.push({ node, part, crop: readCrop(element), hasUnknownShape, paragraph: context.warnings.place })
       if (isRotated(element)) context.warnings.add('rotated-image')
       drawing.images.push(node)
     } else if (name === 'w:txbxContent') {
@@ -95,6 +98,9 @@ export function readDrawing(root: Element, context: WordContext): Drawing {
       context.warnings.add('dropped-chart')
     } else if (name === 'OLEObject' || name === 'w:control' || name === 'w:objectEmbed') {
       context.warnings.add('dropped-object')
+    } else if (isCoveringShape(element)) {
+      context.coveringShapes.push(element)
+      drawing.blocks.push({ type: 'html', value: COVERED_COMMENT })
     } else {
       const isHorizontalRule = getAttribute(element, 'hr') !== undefined
       if (SHAPES.includes(name) && !isHorizontalRule && findDescendants(element, SHAPE_CONTENT).length === 0)

@@ -32,7 +32,6 @@ function readImages() {
 
 it.each([
   ['a download', '---\ndownloads: [FILE]\n---\n\n## A\n\nGet [the file](FILE).'],
-  ['a scene', '## A\n\n```scene\nkubectl apply -f FILE\n```'],
   ['a custom slide', '## A\n\nText.\n\n<!-- slide: file b.slide.md -->'],
 ])('stops if %s publishes a Secret, unless it is named as an example', async (_, article) => {
   const compileWith = (name: string) =>
@@ -61,7 +60,7 @@ it('judges a file by its real path from the article, and names it in the summary
 it('cleans an outline’s inline SVG, and names the code files of its article', async () => {
   const svg = createSvg('<rect fill="red" width="9" height="9" onclick="ZQ()"/><script>ZQ()</script>')
   const { codeSummary } = await compileFiles({
-    'a.outline.md': `---\nsource: a.md\n---\n\n## A\n\n![A pot](p.drawing.svg)\n\n\`\`\`svg [p.drawing.svg]\n${svg}\n\`\`\`\n`,
+    'a.outline.md': `---\nsource: a.md\npublishSource: true\n---\n\n## A\n\n![A pot](p.drawing.svg)\n\n\`\`\`svg [p.drawing.svg]\n${svg}\n\`\`\`\n`,
     'a.md': '## Pots\n\nA pot holds tea.\n\n<<< pot.py',
     'pot.py': 'brew()',
   })

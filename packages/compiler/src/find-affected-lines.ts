@@ -25,9 +25,14 @@ type AffectedDeck = Pick<Deck, 'slides'> & { citations?: { cites: OmittedLines[]
 /** These are about the text itself, so subsections aren't affected. */
 const LOCAL_CODES: readonly Diagnostic['code'][] = ['ambiguous-note', 'possible-secret', 'private-text']
 
+/** A comment with a word about hiding, unlike the heading "The end". */
+const MARKER_LINE = String.raw`^(?=.*(?:<!|[#%/\\]))(?=.*(?:slide|hid|priv|secret|solution|comment))`
 /** Markers that work in pairs, however they are misspelled. The text between them may span sections. */
 const MARKER_PAIRS = [
-  { start: /(?:<!|[#%/\\]).*\b(?:start|begin)\b/i, end: /(?:<!|[#%/\\]).*\b(?:end|stop)\b/i },
+  {
+    start: new RegExp(String.raw`${MARKER_LINE}.*(?:\b(?:start|begin)\b|\bhide[ _-](?!end|stop)\w)`, 'i'),
+    end: new RegExp(String.raw`${MARKER_LINE}.*\b(?:end|stop)\b`, 'i'),
+  },
   { start: /^[\s>]*:{3,}.*\w/, end: /^[\s>]*:{3,}\s*$/ },
   { start: /<(?:!|[-–—])(?![^>]*>)/, end: /^(?!.*<!).*[-–—]>/ },
 ]

@@ -84,7 +84,7 @@ describe('a presentation', () => {
       'a range that the parser rejects',
       {
         'talk.md': createTalk(
-          '## A\n\n<!-- slide: hide begin -->\n\n## B\n\nZQ\n\n## C\n\nZQ\n\n<!-- slide: hide end -->',
+          '## A\n\n<!-- slide: hide strat -->\n\n## B\n\nZQ\n\n## C\n\nZQ\n\n<!-- slide: hide end -->',
         ),
       },
     ],

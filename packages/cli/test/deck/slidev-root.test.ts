@@ -63,10 +63,11 @@ it.each<[string, Record<string, string>]>([
   expect(listStubNames()).toEqual([])
 })
 
-it('keeps the front matter of all custom slides only while the deck has a root', async () => {
+it('keeps a key that a root names, in all custom slides, only while the deck has that root', async () => {
   write({
     'talk.md': `${ARTICLE}<!-- slide: file b.slide.md -->\n\n${INCLUDE}`,
     'b.slide.md': '---\nteam: blue\n---\n\n# B\n',
+    'global-top.vue': '<template>{{ $nav.currentSlideRoute.meta.slide.frontmatter.team }}</template>',
   })
   await compile()
   expect(read('decks/own/b.slide.md')).toContain('blue')

@@ -55,7 +55,8 @@ it.each([
   ['talk.md', 'hide start'],
   ['talk.outline.md', 'hide'],
 ])('leaves out a private image and a drawing: %s, %s', async (entry, directive) => {
-  const hidden = `## Answers\n\n<!-- slide: ${directive} -->\n\n![Key](secret.svg)\n`
+  const end = directive === 'hide start' ? '\n<!-- slide: hide end -->\n' : ''
+  const hidden = `## Answers\n\n<!-- slide: ${directive} -->\n\n![Key](secret.svg)\n${end}`
   const { deck, output } = await compileProject(entry, {
     'talk.md': `${ARTICLE}## Detail\n\n![Bones](a.drawing.svg)\n\n${hidden}`,
     'talk.outline.md': OUTLINE,

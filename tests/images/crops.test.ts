@@ -44,6 +44,8 @@ const FILES: Record<string, string | Uint8Array> = {
   'shot.jpg': drawShot().encodeSync('jpeg'),
   'shot.webp': drawShot().encodeSync('webp'),
   'shot.svg': `${SVG_START}<rect width="400" height="200" fill="red"/><rect width="208" height="112" fill="blue"/></svg>`,
+  'shot.tall.svg':
+    '<svg xmlns="http://www.w3.org/2000/svg" viewBox="10 0 200 400"><rect width="210" height="400" fill="red"/><rect width="111" height="201" fill="blue"/></svg>',
   'html.svg': `${SVG_START}<foreignObject/></svg>`,
   'plain.drawing.svg': '<svg viewBox="0 0 868 330"><text x="99" y="99">Cache</text></svg>',
   'film.gif': readFileSync(resolveProjectPath('tests/fixtures/animations/blocks.gif')),
@@ -83,7 +85,7 @@ const createArticle = (body: string) => `---\nlang: en\n---\n\n# Frogs\n\n## Res
 const BLUE = { hasRed: false, hasBlue: true }
 
 describe('#xywh=', () => {
-  it.each(['png', 'jpg', 'webp', 'svg'])('publishes only the visible pixels of a %s', async extension => {
+  it.each(['png', 'jpg', 'webp', 'svg', 'tall.svg'])('publishes only the visible pixels of a %s', async extension => {
     const { deck, leaks, images } = await publish('a.md', {
       'a.md': createArticle(`![A](shot.${extension}${QUARTER})`),
     })

@@ -25,6 +25,7 @@ import { collectHiddenMacros } from './privacy/collect-hidden-macros.ts'
 import { findAcceptedLines } from './privacy/find-accepted-lines.ts'
 import { removePrivateFootnotes } from './privacy/remove-orphaned-footnotes.ts'
 import { reportSlideBackgrounds } from './report-backgrounds.ts'
+import { reportCoveredContent } from './report-covered-content.ts'
 import { collectNearMisses, reportAmbiguousNotes, reportTextProblems } from './report-problems.ts'
 import { createNoteNode, insertNoteNodes } from './speaker-notes/note-nodes.ts'
 import { assignPanes } from './tree-passes/assign-panes.ts'
@@ -118,6 +119,7 @@ export function parseBody(source: string, options: ReadContext & BodyReaders, pr
     context,
   )
   reportSlideBackgrounds(context)
+  reportCoveredContent(context)
 
   const treeContext: TreeContext = { ...context, text }
   const children = TREE_PASSES.reduce((blocks, pass) => pass(blocks, treeContext), tree.children)

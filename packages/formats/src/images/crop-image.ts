@@ -28,7 +28,7 @@ interface CropContext<Source> {
   roundRect: (x: number, y: number, width: number, height: number, radius: number) => void
   clip: () => void
   resetTransform: () => void
-  drawImage: (image: Source, x: number, y: number) => void
+  drawImage: (image: Source, x: number, y: number, width: number, height: number) => void
 }
 
 function setOrientation(bytes: Uint8Array, orientation: number): Uint8Array {
@@ -70,6 +70,6 @@ export function drawCrop<Source extends Size, Context extends CropContext<Source
     context.clip()
     context.resetTransform()
   }
-  context.drawImage(image, -left, -top)
+  context.drawImage(image, -left, -top, image.width, image.height)
   return context
 }

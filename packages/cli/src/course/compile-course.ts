@@ -14,6 +14,7 @@ import { checkTranslations } from './check-translations.ts'
 import { compileIndex, getLessonDefaults } from './course-index.ts'
 import { createLinkResolver } from './lesson-links.ts'
 import { listLessons } from './list-lessons.ts'
+import { removeFalseAlarms } from './remove-false-alarms.ts'
 import { addDownloads } from './summarize-documents.ts'
 
 export interface CompiledLesson extends CompiledDeck {
@@ -153,7 +154,7 @@ export async function compileCourse(paths: readonly string[], options: ArticleOp
   return {
     decks,
     course,
-    problems,
+    problems: await removeFalseAlarms(problems, files.lessons),
     summary: addDownloads(includes.summary, decks),
     errors: [...errors, ...findDuplicateLanguages(decks)],
   }

@@ -43,15 +43,15 @@ it.each(['kubectl delete pod nobody', '# 3/2 kubectl'])('reports "%s" in every b
   )
 })
 
-it('embeds a file beside the article, and puts the captions in the notes', async () => {
+it('embeds an example file beside the article, and puts the captions in the notes', async () => {
   const { text, warnings } = await compileBlock(
-    'kubectl apply -f pod.yaml',
-    { 'pod.yaml': `\uFEFF# <b> '$'\r\n${POD}` },
+    'kubectl apply -f pod.example.yaml',
+    { 'pod.example.yaml': `\uFEFF# <b> '$'\r\n${POD}` },
     'fr',
   )
   expect(warnings).toEqual([])
   expect(JSON.parse(findBlockRequests([{ content: text }])[0]!.input!).files).toEqual({
-    'pod.yaml': `# <b> '$'\n${POD}`,
+    'pod.example.yaml': `# <b> '$'\n${POD}`,
   })
   expect(text).toMatch(/Le scheduler affecte solo à\snode-1/)
 })

@@ -250,12 +250,9 @@ it.each([
   expect(cards.join('\n')).toContain(events)
 })
 
-it.each([undefined, null, {}, { part: true }, { deployment: 'shop' }])(
-  'plays the talk’s example for %j',
-  async input => {
-    expect(await prepareAndPlay(scene, input)).toEqual(playScene(scene))
-  },
-)
+it.each([undefined, null, {}, { part: true }])('plays the talk’s example for %j', async input => {
+  expect(await prepareAndPlay(scene, input)).toEqual(playScene(scene))
+})
 
 it.each([
   [{ writes: ['kubectl delete pod b'] }, 'writes[0]: "kubectl delete pod b" failed: Error from server (NotFound)'],

@@ -59,6 +59,7 @@ describe('a recording in an article', () => {
           },
         },
       },
+      mayLeak: false,
       problems: [],
     })
     expect(parseDirective('recording').problems).toEqual([

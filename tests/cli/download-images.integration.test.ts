@@ -225,11 +225,13 @@ describe('an image that is not shown', () => {
     const { origin, listPaths } = await serveImages()
     const url = `${origin}/newt`
     const folder = createProject({ 'a.md': createArticle(fill(template, `![A](${url})`).replace('ORIGIN', origin)) })
-    await compileIn(folder)
+    // Some of these markers are ambiguous, which would stop the output.
+    const options = { outDir: join(folder, 'out'), language: 'en', allowLeaks: true }
+    await compileArticle(join(folder, 'a.md'), { ...options, downloadImages: true })
     expect(listPaths()).toEqual([])
 
     await saveCopy(join(folder, 'a.md'), url, 'svg', Buffer.from(createSvg('Unpublished')))
-    await compileIn(folder, false)
+    await compileArticle(join(folder, 'a.md'), options)
     expect(readOutput(folder)).not.toContain('Unpublished')
   })
 

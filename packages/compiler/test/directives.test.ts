@@ -222,7 +222,7 @@ describe('a comment that begins with slide:', () => {
     expect(getTitles(article)).toEqual(['A', 'C'])
     expect(compileDeck(article).text).not.toMatch(/^(?:two|three|four)$/m)
     expect(getWarnings('## A\n\none\n\n<!-- slide: hide -->\n\n## B\n\ntwo')).toEqual([
-      '5: slide: hide is above a heading, so it hides the previous section, “A”: ' +
+      '5: slide: hide is above a heading, so it hides the previous section: ' +
         'move it directly below the heading to hide',
     ])
     expect(compileDeck('<!-- slide: hide -->\none').warnings).toMatchObject([

@@ -3,13 +3,14 @@ import type { Reporter } from '../../model/diagnostics.ts'
 import type { PositionedDirective } from '../../model/directive.ts'
 import type { DirectiveScope } from './report-hiding-includes.ts'
 import type { SourceBlock } from './source-block.ts'
-import { toPlainText } from '../../model/nodes.ts'
 import { getHeadingDepth, isIncludedBy, touchesNextBlock } from './source-block.ts'
 
 const MAX_DEPTH = 6
 const BELOW_TITLE =
   'slide: hide below the title hides only the introduction, so the sections are public. ' +
   'Put the text between <!-- slide: hide start --> and <!-- slide: hide end -->, or keep the file out of a course with draft: true'
+const ABOVE_HEADING =
+  'slide: hide is above a heading, so it hides the previous section: move it directly below the heading to hide'
 const NO_HEADING = 'slide: hide has no heading above it: move it below the heading to hide'
 
 /** `heading` and `end`, which is exclusive, are indexes of blocks. */
@@ -44,9 +45,7 @@ export function findHiddenBlocks(blocks: SourceBlock[], report: Reporter): Set<S
 
     // A stray end marker has its own warning, and moving it would publish the text above it.
     if (!directive.isRangeEnd && isMeantForNextSection(blocks, index, section)) {
-      const title = toPlainText(blocks[section.heading]!.nodes)
-      const problem = `slide: hide is above a heading, so it hides the previous section, “${title}”`
-      report.warn(directive.line, `${problem}: move it directly below the heading to hide`, 'ambiguous-hide')
+      report.warn(directive.line, ABOVE_HEADING, 'ambiguous-hide')
     } else if (isTitle && !directive.isRangeEnd) {
       titleLine = directive.line
     }

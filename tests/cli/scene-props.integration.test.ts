@@ -169,7 +169,7 @@ it('reports the line of each field, and builds a site without what scheduling do
     vi.unstubAllEnvs()
   })
 
-  const deck = await compileArticle('talk.md', { outDir: 'deck' })
+  const deck = await compileArticle('talk.md', { outDir: 'deck', allowLeaks: true })
   expect(deck.warnings.map(warning => warning.split(': ')[0]).sort(), deck.warnings.join('\n')).toEqual(
     [
       locate('a.slide.md', 'claimName'),

@@ -45,7 +45,7 @@ const OTHER_COMMANDS = [
   'watch',
 ]
 /** `export` flags that don't select a format. Every other boolean flag counts as a format. */
-const OPTION_FLAGS = ['with-clicks', 'steps', 'dark', 'letter', 'short', 'strict', 'download-images']
+const OPTION_FLAGS = ['with-clicks', 'steps', 'dark', 'letter', 'short', 'strict', 'allow-leaks', 'download-images']
 const TEXT_FILES = ['', '.html', '.js', '.css', '.json', '.svg', '.md', '.txt', '.xml', '.webmanifest']
 const MEDIA_FILES = ['.woff', '.woff2', '.ttf', '.png', '.jpg', '.webp']
 
@@ -108,7 +108,16 @@ afterAll(() => rm(folder, { recursive: true, force: true }))
 
 async function runPodium(name: string, out: string, ...flags: string[]): Promise<string> {
   const path = join(folder, out)
-  await runCommand(process.execPath, [PODIUM_CLI, name, join(folder, 'ponds.md'), '--out', path, ...flags])
+  // Some markers are ambiguous on purpose. What they hide must stay hidden even so.
+  await runCommand(process.execPath, [
+    PODIUM_CLI,
+    name,
+    join(folder, 'ponds.md'),
+    '--out',
+    path,
+    '--allow-leaks',
+    ...flags,
+  ])
   return path
 }
 

@@ -70,7 +70,7 @@ const findMarkers = (value: unknown) => JSON.stringify(value).match(RE_MARKER) ?
 
 async function loadClusters(published: PublishedBlock) {
   const { chapter, clusters } = await loadBlockCheckpoints(published)
-  return { chapter, texts: clusters.map(cluster => gunzipSync(Buffer.from(cluster, 'base64')).toString()) }
+  return { chapter, texts: clusters.map(cluster => gunzipSync(Buffer.from(cluster!, 'base64')).toString()) }
 }
 
 it('publishes no marker of a scene block, whose cluster still goes on', { tags: 'slow' }, async () => {
@@ -82,7 +82,7 @@ it('publishes no marker of a scene block, whose cluster still goes on', { tags: 
   expect(diagnostics).toEqual([])
 
   const pods = list(deserializeSimulation(texts.at(-1)!), 'pods')
-  expect(pods.map(({ metadata }) => metadata.uid)).toEqual(Object.keys(played.steps.at(-1)!.state.pods))
+  expect(pods.map(pod => pod.metadata.uid)).toEqual(Object.keys(played.steps.at(-1)!.state.pods))
   expect(chapter.frames.at(-1)!.podLetters!.map(([, letter]) => letter)).toEqual(['A', 'B'])
 })
 

@@ -116,5 +116,5 @@ it('gives the web editor the compiled drawing, and a notice for its icons', asyn
 
   expect(deck.assets).toEqual({})
   expect(Object.values(deck.drawings)).toEqual([expect.stringContaining('Fresh')])
-  expect(deck.warnings).toEqual([{ message: expect.stringContaining('icon') }])
+  expect(deck.warnings).toEqual([{ code: 'drawing', message: expect.stringContaining('icon') }])
 })

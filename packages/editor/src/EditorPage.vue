@@ -3,7 +3,6 @@ import type { EditorDiagnostic } from './worker/types.ts'
 import { useEventListener, useResizeObserver } from '@vueuse/core'
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue'
 import { getLatinKey } from '#client/keys'
-import { isLeak } from '#compiler/utils'
 import {
   article,
   canUndo,
@@ -16,7 +15,7 @@ import {
   sourceArchive,
 } from './article-state.ts'
 import ArticlePane from './ArticlePane.vue'
-import { markAsPublic } from './edits/actions.ts'
+import { canMarkAsPublic, markAsPublic } from './edits/actions.ts'
 import { applyEdit, finishEdits, undoLastEdit } from './edits/edit-queue.ts'
 import { findSameError } from './edits/find-target.ts'
 import ErrorList from './ErrorList.vue'
@@ -252,7 +251,7 @@ useEventListener('keydown', (event: KeyboardEvent) => {
       <div class="messages">
         <ErrorList v-slot="{ error }" :heading="translate(isOutputRefused ? 'output-refused' : 'errors-heading')">
           <button
-            v-if="error.line && isLeak(error)"
+            v-if="canMarkAsPublic(deck!, error)"
             type="button"
             class="link"
             :title="translate('mark-public-hint')"

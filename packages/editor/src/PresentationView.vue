@@ -62,6 +62,8 @@ function handleRequest(request: PresenterRequest) {
   else step(request === 'on' ? 1 : -1)
 }
 
+// A new error in a reloaded article can remove slides.
+watch(slides, ({ length }) => position.value.no > length && (position.value = { no: length, click: 0 }))
 watch([position, started, deck, brandingStyle], syncPresenterWindow)
 useEventListener(
   'message',

@@ -66,11 +66,15 @@ function describeDiagramError(source: string): string {
   return translate('large-diagram', { limit: sizeError.limit, unit: translate(`diagram-${sizeError.unit}`) })
 }
 
-/** Compiler warnings, and diagrams that failed to render and are shown as code. */
+/** Compiler errors and warnings, and diagrams that failed to render and are shown as code. */
 const warnings = computed(() => {
-  const { warnings = [], pendingDiagrams = [] } = deck.value ?? {}
+  const { errors = [], warnings = [], pendingDiagrams = [] } = deck.value ?? {}
   const failed = pendingDiagrams.filter(({ source }) => invalidDiagrams.has(source))
-  return [...warnings, ...failed.map(({ source, line }) => ({ line, message: describeDiagramError(source) }))]
+  return [
+    ...errors,
+    ...warnings,
+    ...failed.map(({ source, line }) => ({ line, message: describeDiagramError(source) })),
+  ]
 })
 
 /** Finds the slide for a source line. The line of omitted content, such as a missing image, is in no slide's range. */

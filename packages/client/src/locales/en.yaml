@@ -1333,7 +1333,7 @@ editor:
   pptx-failed: 'The PowerPoint export failed: {reason}'
   present: Present
   legend-highlight: Yellow
-  legend-text: text is on the slides. Dimmed text is private. The rest is public too.
+  legend-text: text is on the slides. The rest is public too, unless it is dimmed.
   edit: Edit the text
   done: Done
   article: The article

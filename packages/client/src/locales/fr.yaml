@@ -1320,7 +1320,7 @@ editor:
   pptx-failed: 'L’export PowerPoint a échoué : {reason}'
   present: Présenter
   legend-highlight: Le jaune
-  legend-text: est sur les diapos. Le texte estompé est privé. Le reste est public lui aussi.
+  legend-text: est sur les diapos. Le reste est public lui aussi, sauf s’il est estompé.
   edit: Modifier le texte
   done: Terminé
   article: L’article

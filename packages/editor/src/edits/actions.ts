@@ -1,6 +1,7 @@
 import type { DirectivePosition, SourcePassage, SourceRange } from '#compiler/source'
-import type { EditorDeck } from '../worker/types.ts'
+import type { EditorDeck, EditorDiagnostic } from '../worker/types.ts'
 import type { EditCheck } from './verify-edit.ts'
+import { isLeak } from '#compiler/utils'
 import {
   countKeySentences,
   insertBreak,
@@ -74,11 +75,30 @@ export function hideSlide(text: string, deck: EditorDeck, index: number): Articl
   return range && { text: insertRangeMarkers(text, range), verify: createHidingCheck(range) }
 }
 
+const isComment = (line = '') => line.startsWith('<!--')
+
+/** Whether `slide: public` can accept an error. It can't in the front matter, or in another file. */
+export function canMarkAsPublic({ source, passages }: EditorDeck, error: EditorDiagnostic): boolean {
+  const { line } = error
+  if (!line || !isLeak(error)) return false
+  return passages.some(({ first }) => first <= line) || isComment(source.split('\n')[line - 1])
+}
+
+/** Finds the first line of the block around a line. */
+function findBlockLine({ source, passages }: EditorDeck, line: number): number {
+  const passage = passages.find(({ first, last }) => first <= line && line <= last)
+  if (passage?.kind !== 'paragraph') return passage?.first ?? line
+
+  // Without blank lines, one passage has several blocks.
+  const lines = source.split('\n').slice(passage.first - 1, line)
+  const start = lines.findLastIndex((text, index) => isComment(text) || lines[index - 1]?.startsWith(':::'))
+  return passage.first + Math.max(start, 0)
+}
+
 /** Accepts a possible leak as a false alarm. */
-export function markAsPublic({ source, passages }: EditorDeck, line: number): ArticleEdit {
-  // A comment is in no passage.
-  const blockLine = passages.find(({ first, last }) => first <= line && line <= last)?.first ?? line
-  return { text: insertPublicMarker(source, blockLine), verify: hasFewerErrors, refusal: 'public-rejected' }
+export function markAsPublic(deck: EditorDeck, line: number): ArticleEdit {
+  const text = insertPublicMarker(deck.source, findBlockLine(deck, line))
+  return { text, verify: hasFewerErrors, refusal: 'public-rejected' }
 }
 
 /** Adds a question below the `slide: end` directive, where it goes into the closing slide's notes. */

@@ -1,10 +1,11 @@
-import type { CompileOptions, Diagnostic } from '#compiler'
+import type { CompileOptions, Deck, Diagnostic } from '#compiler'
+import type { OutlineDeck } from '#compiler/outline'
 import type { InputFiles } from './input-files.ts'
 import type { EditorDeck, EditorDiagnostic, EditorSlide, RenderedDiagram, WorkerMethods } from './types.ts'
 import { parseSync } from '@slidev/parser'
 import { highlightCode } from '#client/highlight'
 import { renderSlots } from '#client/markdown'
-import { collectAssetRequests, compile, formatDiagnostic } from '#compiler'
+import { collectAssetRequests, compile, findAffectedLines, formatDiagnostic } from '#compiler'
 import { compileOutline } from '#compiler/outline'
 import {
   findDirectivePositions,
@@ -21,6 +22,11 @@ import { openOutline } from './open-outline.ts'
 import { toEditorPassages } from './passage-text.ts'
 import { createScenePlaceholders } from './scene-placeholders.ts'
 
+type CompiledDeck = Deck & Partial<Pick<OutlineDeck, 'citations'>>
+
+/** Presented if no slide is known to be safe. */
+const EMPTY_ARTICLE = '# …\n'
+
 const RE_ESCAPED_MARKER = /(?:\\\[|&#91;)(?=click)/gi
 
 /** Rendering unescapes a literal `[click]`, so an empty element keeps it apart from the markers. */
@@ -32,7 +38,7 @@ async function renderNote(note: string): Promise<string> {
 const isBlocking = (warning: Diagnostic) => isLeak(warning) || isWrongResult(warning)
 
 /** Only the open file has line numbers in the editor, so another file's location goes into the message. */
-function toEditorDiagnostic(diagnostic: Diagnostic, openFile: string): EditorDiagnostic {
+function toEditorDiagnostic(diagnostic: EditorDiagnostic & { file: string }, openFile: string): EditorDiagnostic {
   return diagnostic.file === openFile ? diagnostic : { code: diagnostic.code, message: formatDiagnostic(diagnostic) }
 }
 
@@ -66,9 +72,23 @@ export async function buildEditorDeck(
     findText,
     findSlide: () => ({ problem: notHere }),
   }
-  const outlineDeck = opened && compileOutline(opened.outline, opened.cited, options)
-  const deck = outlineDeck ?? compile(source, options)
-  const citedPassages = outlineDeck?.citations.map(({ passage }) => passage)
+  const compileOpened = (omittedLines?: CompileOptions['omittedLines']): CompiledDeck =>
+    opened
+      ? compileOutline(opened.outline, opened.cited, { ...options, omittedLines })
+      : compile(source, { ...options, omittedLines })
+
+  function omitLeaks(whole: CompiledDeck): CompiledDeck {
+    const leaks = whole.warnings.filter(isLeak)
+    if (leaks.length === 0) return whole
+
+    const cited = opened && { file: opened.cited.file, text: opened.citedText }
+    const omittedLines = findAffectedLines(leaks, whole, { file, text: request.source }, cited)
+    return omittedLines ? compileOpened(omittedLines) : compile(EMPTY_ARTICLE, { file })
+  }
+
+  const wholeDeck = compileOpened()
+  const deck = request.isForAudience ? omitLeaks(wholeDeck) : wholeDeck
+  const citedPassages = deck.citations?.map(({ passage }) => passage)
   const passages = findSourcePassages(request.source, deck)
   // An outline is edited as text, not with directives.
   const places = opened ? [] : findDirectivePositions(source, passages, deck)
@@ -104,12 +124,12 @@ export async function buildEditorDeck(
     language: deck.language,
     minutes: deck.minutes,
     slides,
-    errors: deck.warnings.filter(isBlocking).map(error => toEditorDiagnostic(error, file)),
+    errors: wholeDeck.warnings.filter(isBlocking).map(error => toEditorDiagnostic(error, file)),
     warnings: warnings.map(warning => toEditorDiagnostic(warning, file)),
     passages: markHiddenText(request, editorPassages, deck),
     publicLines: listPublicLines(deck),
     hiddenRanges: findRangeMarkers(request.source).ranges.filter(({ unclosed }) => !unclosed),
-    lesson: citedPassages ? buildOutlineLesson(citedPassages) : buildLesson(deck),
+    lesson: citedPassages && opened?.outline.publishSource ? buildOutlineLesson(citedPassages) : buildLesson(deck),
     citedPassages,
     pendingDiagrams: assetRequests.diagrams.filter(({ source }) => !diagrams.has(source)),
     text: deck.text,

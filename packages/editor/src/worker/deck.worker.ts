@@ -28,7 +28,7 @@ async function handleRequest(request: WorkerRequest): Promise<unknown> {
       return htmlToMarkdown(request.html)
     case 'deck':
       await loadBibtexParser(request.source)
-      return buildEditorDeck(request, files, diagrams)
+      return files.compileWithCrops(() => buildEditorDeck(request, files, diagrams))
   }
 }
 

@@ -37,7 +37,7 @@ export function buildLesson({ slides, publicBlocks }: Pick<Deck, 'slides' | 'pub
   return lesson
 }
 
-/** For an outline, the lesson is the passage that each slide cites. Its lines are in another file. */
+/** With `publishSource`, an outline's lesson is the passage that each slide cites. Its lines are in another file. */
 export function buildOutlineLesson(passages: string[][]): LessonBlock[][] {
   return passages.map(passage => passage.map(text => ({ kind: 'paragraph', texts: [text], first: 0, last: 0 })))
 }

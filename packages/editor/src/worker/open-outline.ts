@@ -4,12 +4,17 @@ import { ArticleError } from '#compiler'
 import { readCitedArticle, readOutline } from '#compiler/outline'
 import { isDocument } from '#formats/files'
 
-/** The article changes only with the input files, so it isn't read again on every keystroke. */
-const citedByFiles = new WeakMap<InputFiles, CitedArticle>()
+interface OpenedArticle {
+  cited: CitedArticle
+  citedText: string
+}
 
-function readCited({ source, sourceLine }: Outline, file: string, files: InputFiles, missing: string): CitedArticle {
+/** The article changes only with the input files, so it isn't read again on every keystroke. */
+const citedByFiles = new WeakMap<InputFiles, OpenedArticle>()
+
+function readCited({ source, sourceLine }: Outline, file: string, files: InputFiles, missing: string): OpenedArticle {
   const cached = citedByFiles.get(files)
-  if (cached?.file === source) return cached
+  if (cached?.cited.file === source) return cached
   // A document was converted to Markdown when it was opened.
   const text = files.readText(isDocument(source) ? source.replace(/\.\w+$/, '.md') : source)
   if (text === undefined) throw new ArticleError(file, sourceLine, `${source} ${missing}`, 'source-not-found')
@@ -22,8 +27,9 @@ function readCited({ source, sourceLine }: Outline, file: string, files: InputFi
       findPrivateImage: files.createImageLookup({}, missing),
       findFont: files.createFontLookup({}, missing),
     })
-    citedByFiles.set(files, cited)
-    return cited
+    const opened = { cited, citedText: text }
+    if (!files.hasPendingCrops) citedByFiles.set(files, opened)
+    return opened
   } catch (error) {
     if (!(error instanceof ArticleError)) throw error
     throw new ArticleError(file, sourceLine, `${source}:${error.line}: ${error.message}`, error.code)
@@ -44,7 +50,7 @@ export function openOutline(
   file: string,
   files: InputFiles,
   missing: string,
-): { outline: Outline; cited: CitedArticle } | undefined {
+): (OpenedArticle & { outline: Outline }) | undefined {
   const outline = readOutline(text, file)
-  return outline && { outline, cited: readCited(outline, file, files, missing) }
+  return outline && { outline, ...readCited(outline, file, files, missing) }
 }

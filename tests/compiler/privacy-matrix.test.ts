@@ -395,7 +395,7 @@ describe('markers as people type them', () => {
 
 it.each(Object.entries(BLOCK_MARKERS))('%s works in an outline too', (_, { template }) => {
   const slide = (word: string) => `## Slide\n<!-- from: "${word}" -->\n\nText.`
-  const text = `---\nsource: ponds.md\n---\n\n${slide('Publicbefore')}\n\n${fill(template, 'ZQ is private.')}\n\n${slide('Publicafter')}`
+  const text = `---\nsource: ponds.md\npublishSource: true\n---\n\n${slide('Publicbefore')}\n\n${fill(template, 'ZQ is private.')}\n\n${slide('Publicafter')}`
   const cited = readCitedArticle(createArticle('Text.'), { file: 'ponds.md' })
   const deck = compileOutline(readOutline(text, 'ponds.outline.md')!, cited, { file: 'ponds.outline.md' })
   expect(JSON.stringify(readPublishedSlides(deck))).toMatch(/^(?!.*ZQ).*Publicbefore.*Publicafter/)

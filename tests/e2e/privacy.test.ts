@@ -252,6 +252,9 @@ it('the web editor hands out only public content unless you ask for the notes, a
   await page.addInitScript('window.print = () => recordPrint(document.querySelector(".print").innerHTML)')
   await page.goto(`${server.url}${EDITOR_FOLDER}/`)
   await dropArticle(page)
+  // One marker is ambiguous on purpose. Accepting it must unhide nothing.
+  await page.getByRole('button', { name: 'Mark as public' }).click()
+  await page.getByRole('alert').waitFor({ state: 'detached' })
 
   const menu = page.getByRole('button', { name: 'Hand out' })
   const items = menu.locator('..').locator('button:has(b)')

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { buildReadingView } from '../index.ts'
 import { compileOutline, readCitedArticle, readOutline } from '../outline.ts'
-import { ARTICLE, compileFile, compileSlides, findImage } from './outline-fixtures.ts'
+import { ARTICLE, compileFile, findImage } from './outline-fixtures.ts'
 
 const QUIZ = '- [ ] Luck\n- [x] A cache'
 

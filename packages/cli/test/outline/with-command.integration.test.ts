@@ -172,7 +172,7 @@ describe('revising an outline', () => {
     const { status, stderr, files } = revise(answers, { 'model.cjs': model }, ['--with', 'exec node model.cjs'])
     expect({ status, outline: files['builds.outline.md'] }).toEqual({ status: 130, outline })
     expect(stderr).toContain('.builds.result-1.txt')
-    expect(files['.builds.result-1.txt']).toContain(WRONG_SLIDE)
+    expect(files['.builds.result-1.txt']).toContain(WRONG_SLIDE.replace('-->', '-->\n<!-- unverified: 5 minutes -->'))
   })
 
   it('sends nothing if it may leak', () => {

@@ -22,6 +22,8 @@ const FILES = {
   'photo.svg': createImage('Publicphoto'),
   'ZQ.drawing.svg': createDrawing('ZQ'),
   'ZQ.svg': createImage('ZQ'),
+  'lab.yaml': 'kind: Lab',
+  'ZQ.yaml': 'kind: ZQ',
 }
 const PICTURE = '## Publicpicture\n<!-- from: "Publicbefore" -->\n\n![A pond](pond.drawing.svg)'
 const QUIZ = '## Publicquiz?\n<!-- from: "Publicafter" -->\n\n- [ ] Newts\n- [x] Toads\n\nPublicreason.'
@@ -44,6 +46,7 @@ async function publish(slides: string, article = createArticle('Text.'), setting
   const { reading, context, files } = prepared
   return {
     problems: deck.problems,
+    downloads: JSON.stringify(Object.keys(deck.downloads ?? {})),
     deck: await readFile(deck.entry, 'utf8'),
     page: renderReadingPage(reading, context),
     handout: renderHandout(reading, context, 'a4'),
@@ -73,6 +76,7 @@ title: Ponds
 subtitle: A guide
 description: ZQ
 tags: [ZQ]
+downloads: [lab.yaml, ZQ.yaml]
 ---
 
 ## ZQ
@@ -83,15 +87,16 @@ Publicbefore ZQ.
 
 ## More ZQ
 
-Publicafter ZQ.
+Publicafter [ZQ](ZQ.yaml).
 `
-  const slides = `# Publicpart\n\n## Publictitle\n<!-- from: none -->\n\n- Publicitem\n\n\`\`\`js\nlet publiccode\n\`\`\``
+  const slides = `# Publicpart\n\n## Publictitle\n<!-- from: none -->\n\n- Publicitem in [a lab](lab.yaml), as [before](#publicpicture)\n\n\`\`\`js\nlet publiccode\n\`\`\``
   const { problems, deck, ...outputs } = await publish(slides, article, '')
 
   expect(Object.values(outputs).join()).not.toMatch(/ZQ|zq-|Publicbefore/)
   for (const html of [outputs.page, outputs.handout])
     expect(html).toMatch(/Ponds.*Publicpicture.*Publiclabel.*Publictitle.*Publicitem.*publiccode.*Publicquiz/s)
   expect(outputs.search).toContain('Publicitem')
+  expect(outputs.page).toMatch(/href="\.\.\/downloads\/lab-\w+\.yaml".*href="\.\.\/#\/publicpicture">before/)
   expect(outputs.page).toContain('href="../#/publictitle"')
   // The presenter keeps the cited passage, which the site's slides don't offer as the article's text.
   expect(deck).toContain('Publicbefore ZQ')

@@ -19,11 +19,23 @@ export interface StandaloneOutline {
 export const EMPTY_ARTICLE = '---\ntitle: Outline\n---\n\n## Slides\n'
 export const STANDALONE_POSITION: OutlinePassage['after'] = { sectionId: 'slides', line: 1 }
 
+/** The slides' links are resolved already, so the page looks them up by their results. */
+function mapResolvedLinks({
+  downloads = {},
+  outlinePassages = [],
+}: ReadingOptions): Pick<ReadingOptions, 'downloads' | 'lessonLinks'> {
+  const routes = outlinePassages.map(({ alias }) => `/${encodeURIComponent(alias)}`)
+  return {
+    downloads: Object.fromEntries(Object.values(downloads).map(link => [link.href, link])),
+    lessonLinks: Object.fromEntries(routes.map(route => [route, `#${route}`])),
+  }
+}
+
 export function buildStandaloneReading(
   { title, meta, dividers }: StandaloneOutline,
   options: ReadingOptions,
 ): ReadingView {
-  const { language, passages } = buildReadingView(EMPTY_ARTICLE, options)
+  const { language, passages } = buildReadingView(EMPTY_ARTICLE, { ...options, ...mapResolvedLinks(options) })
   const own = passages.filter(({ isFromOutline }) => isFromOutline)
   const chapterIds = dividers.map(getOutlinePassageId)
   const firstDivider = own.findIndex(({ id }) => chapterIds.includes(id))

@@ -1,5 +1,6 @@
 export { countSlideClicks } from './src/layout/slides/count-clicks.ts'
 export { countScriptWords } from './src/layout/slides/time-script.ts'
+export { getIllustrationKey } from './src/model/illustration-types.ts'
 export { hasOutlineName, OUTLINE_SUFFIX } from './src/model/outline-name.ts'
 export { findNodes } from './src/model/tree.ts'
 export type { Allowlist } from './src/outline/answer/allowlist.ts'

@@ -8,6 +8,7 @@ import {
   findVersion,
   formatDrawing,
   formatNumberedDraft,
+  getIllustrationKey,
   listSlides,
   selectShownDrawings,
 } from '#compiler/outline'
@@ -88,13 +89,16 @@ function formatEarlierRequest(request?: string): string | undefined {
 }
 
 function formatCaptions({ shown }: CheckedDraft): string | undefined {
-  const deck = shown.compiled?.deck
-  if (!deck) return undefined
+  if (!shown.compiled) return undefined
 
+  const { deck, resolved } = shown.compiled
   const titles = listSlides(deck).map(({ title }) => title)
-  const scenes = deck.slides.flatMap(({ config, cues }, index) =>
-    config.scene === undefined ? [] : `"${titles[index]}"\n${formatList(cues.filter(Boolean))}`,
-  )
+  const scenes = deck.slides.flatMap(({ config, cues }, index) => {
+    if (config.scene === undefined) return []
+
+    const captions = resolved.illustrations.get(getIllustrationKey(config)!)?.captions ?? cues
+    return `"${titles[index]}"\n${formatList(captions.filter(Boolean))}`
+  })
   const lead =
     "The animations play these captions. If an outcome doesn't match its title, change the input or the title."
   return scenes.length > 0 ? [lead, ...scenes].join('\n\n') : undefined

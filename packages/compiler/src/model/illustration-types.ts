@@ -5,6 +5,8 @@ import type { DiagnosticCode } from './diagnostic-codes.ts'
 export interface Illustration {
   /** One line of Markdown or HTML. */
   markup: string
+  /** What a scene shows at each step, if `cues` say something else. */
+  captions?: string[]
   /** Speaker cues: one when the slide appears, then one per click. */
   cues?: string[]
   /** What is left of `cues` beside a script: those that the user wrote, and what a scene simplifies. */

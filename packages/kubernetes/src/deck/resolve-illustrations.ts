@@ -315,10 +315,10 @@ async function createIllustration(slide: SlideConfig, language: Language): Promi
   if (slide.scene !== undefined) {
     const props = { name: slide.scene, input: slide.input, captions: slide.props?.captions }
     // Running the scene here reports invalid input at compile time. A question slide shows only the first step.
-    const { cues, cuesWithScript } = await summarizeSlide(slide.scene, slide.input, language)
+    const { captions, cues, cuesWithScript } = await summarizeSlide(slide.scene, slide.input, language)
     return {
       markup: renderComponentTag('Scene', props),
-      ...(slide.layout === 'question' ? { cues: [] } : { cues, cuesWithScript, clicks: cues.length - 1 }),
+      ...(slide.layout === 'question' ? { cues: [] } : { captions, cues, cuesWithScript, clicks: cues.length - 1 }),
       wide: true,
       speaks: true,
       props: { preload: false },

@@ -34,7 +34,7 @@ async function convertBitmap(file: PageHandle<Blob>, header: Uint8Array): Promis
   return dataUrl ? { dataUrl, originalType: format.type } : undefined
 }
 
-/** A cropped image is an SVG around the bitmap. */
+/** An SVG may embed a bitmap. */
 async function convertSvg(page: PrintPage, file: PageHandle<Blob>): Promise<Still | undefined> {
   const original = await file.evaluate(blob => blob.text())
   let svg = original

@@ -1,7 +1,8 @@
 /** The presentation server in a clone, where Podium's folder also has the author's files. */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import process from 'node:process'
+import { parseSync } from '@slidev/parser'
 import { expect, onTestFinished } from 'vitest'
 import { projectRoot, resolveProjectPath, toViteFsUrl } from '#base/paths'
 import { SOURCE_CLI } from '../../packages/cli/test/run-podium.ts'
@@ -39,11 +40,18 @@ test.for(['an article', 'the talk'])('serves only the deck of %s, and what it im
   const page = await chromium.newPage()
   onTestFinished(() => page.close())
   const refused: string[] = []
-  page.on('response', response => response.status() === 403 && refused.push(response.url()))
+  page.on('response', response => [403, 500].includes(response.status()) && refused.push(response.url()))
   await page.goto(`${talk.url}presenter/2`, { timeout: PAGE_LOAD_TIMEOUT })
   await page.goto(`${talk.url}2`, { timeout: PAGE_LOAD_TIMEOUT })
   await waitForSlide(page)
   expect(refused).toEqual([])
+
+  // The talk's slides import diagrams and scenes from the clone.
+  const deck = isTalk ? readFileSync(resolveProjectPath('slides.md'), 'utf8') : ''
+  for (const { index, content } of parseSync(deck, 'slides.md').slides) {
+    if (!/<Diagram |<Scene /.test(content)) continue
+    expect((await fetch(`${talk.url}slides.md__slidev_${index + 1}.md?import`)).status).toBe(200)
+  }
 
   const files = [...Object.keys(FILES).map(name => join(folder, name)), resolveProjectPath('deck.config.ts')]
   // An article's deck is in another folder, so a URL relative to it names no file.

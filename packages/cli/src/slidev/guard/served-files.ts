@@ -5,26 +5,32 @@
 import type { ResolvedSlidevOptions } from '@slidev/types'
 import type { Plugin } from 'vite'
 import { statSync } from 'node:fs'
-import { relative } from 'node:path'
+import { dirname, relative } from 'node:path'
 import process from 'node:process'
-import { isFileLoadingAllowed } from 'vite'
+import { isFileLoadingAllowed, normalizePath } from 'vite'
 import { isWithin, projectRoot, resolveProjectPath } from '#base/paths'
+import { slidevRequire } from '../slidev-packages.ts'
 
-/** Podium's code. A page loads some of it by URL, without an import that Vite could see. */
-const CODE_FOLDERS = ['components', 'packages', 'setup'].map(resolveProjectPath)
+/** Podium's and Vite's code. A page loads some of it by URL, without an import that Vite could see. */
+const CODE_FOLDERS = [
+  ...['components', 'packages', 'setup'].map(resolveProjectPath),
+  dirname(slidevRequire.resolve('vite/package.json')),
+]
 
 const RE_QUERY = /[?#].*/s
 
-function narrowFolders(allowed: string[], { userRoot, userWorkspaceRoot, roots }: ResolvedSlidevOptions): string[] {
-  const isClone = relative(userRoot, projectRoot) === ''
-  // In your own Slidev project, Slidev's rules apply to your files.
-  if (!isClone && !process.env.PODIUM_WORKING_DIRECTORY)
-    return [...allowed.filter(folder => relative(folder, projectRoot) !== ''), ...CODE_FOLDERS]
+const isSamePath = (a: string, b: string) => relative(a, b) === ''
 
-  const others = allowed.filter(folder => ![userWorkspaceRoot, ...roots].includes(folder))
-  // Podium generates every other deck in a folder that has nothing else.
+function narrowFolders(allowed: string[], { userRoot, userWorkspaceRoot, roots }: ResolvedSlidevOptions): string[] {
+  const omit = (folders: string[]) => allowed.filter(folder => !folders.some(other => isSamePath(folder, other)))
+
+  // In your own Slidev project, Slidev's rules apply to your files.
+  const isOwnProject = !isSamePath(userRoot, projectRoot) && !process.env.PODIUM_WORKING_DIRECTORY
+  if (isOwnProject) return [...omit([projectRoot]), ...CODE_FOLDERS]
+
+  // Podium generates every deck but the talk's in a folder that has nothing else.
   const deckFolder = isWithin(userRoot, projectRoot) ? [] : [userRoot]
-  return [...others, ...CODE_FOLDERS, ...deckFolder]
+  return [...omit([userWorkspaceRoot, ...roots]), ...CODE_FOLDERS, ...deckFolder]
 }
 
 function isFile(path: string): boolean {
@@ -42,12 +48,10 @@ export function createServedFilesPlugin(options: ResolvedSlidevOptions): Plugin 
     name: 'podium:served-files',
     apply: 'serve',
     enforce: 'pre',
-    config: {
-      // Vite concatenates the lists that plugins return, so this edits the merged one.
-      order: 'post',
-      handler({ server: { fs } = {} }) {
-        if (fs?.allow) fs.allow = narrowFolders(fs.allow, options)
-      },
+    // Not earlier: Slidev copies the list when the config is resolved, as the folders that a slide may import from.
+    configureServer({ config }) {
+      const { fs } = config.server
+      fs.allow = narrowFolders(fs.allow, options).map(normalizePath)
     },
     // Vite doesn't check a file that a plugin loads. `fs.strict: 'extended'` would, but it also refuses the virtual
     // modules that the warm-up, or a page that outlives a restart, requests before their importer.

@@ -148,7 +148,7 @@ describe('#xywh=', () => {
   })
 })
 
-describe.skipIf(!hasPandoc)('LaTeX (needs pandoc)', () => {
+describe.skipIf(!hasPandoc)('laTeX (needs pandoc)', () => {
   const createPaper = (body: string) =>
     `\\title{Frogs}\n\\begin{document}\n\\section{Result}\nFrogs swim.\n\n${body}\n\\end{document}\n`
   // 5,669 pixels per metre are 144 per inch.
@@ -209,7 +209,7 @@ describe.skipIf(!hasPandoc)('LaTeX (needs pandoc)', () => {
   })
 })
 
-describe('Word', () => {
+describe('word', () => {
   const TEXT = '<w:r><w:t>The patient is Ann.</w:t></w:r>'
   const createShape = (colour: string, attributes = '', content = '') =>
     `<w:r><w:drawing><wp:anchor ${attributes}><wp:wrapNone/><wsp><spPr><a:solidFill>${colour}</a:solidFill></spPr>${content}</wsp></wp:anchor></w:drawing></w:r>`

@@ -33,8 +33,8 @@ const MARKER_PAIRS = [
     start: new RegExp(String.raw`${MARKER_LINE}.*(?:\b(?:start|begin)\b|\bhide[ _-](?!end|stop)\w)`, 'i'),
     end: new RegExp(String.raw`${MARKER_LINE}.*\b(?:end|stop)\b`, 'i'),
   },
-  { start: /^[\s>]*:{3,}.*\w/, end: /^[\s>]*:{3,}\s*$/ },
-  { start: /<(?:!|[-–—])(?![^>]*>)/, end: /^(?!.*<!).*[-–—]>/ },
+  { start: /^[\s>]*:{3}.*\w/, end: /^[\s>]*:{3,}\s*$/ },
+  { start: /<[!\-–—](?![^>]*>)/, end: /^(?!.*<!).*[-–—]>/ },
 ]
 const RE_MARKER_COMMENT = /<!--(?!\s*@?include\b)/
 const RE_NAMED_LINE = /\bon line (\d+)/g

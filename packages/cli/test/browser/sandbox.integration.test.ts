@@ -49,7 +49,7 @@ async function createLauncher(uid: number, sandboxError?: string) {
   }
 }
 
-describe.runIf(process.platform === 'linux')("Chromium's sandbox", () => {
+describe.runIf(process.platform === 'linux')("chromium's sandbox", () => {
   it('is on for an ordinary user', async () => {
     const launch = await createLauncher(USER)
     expect(launch()).toEqual({ status: 0, stderr: '', sandboxes: ['on'] })

@@ -1,8 +1,8 @@
 /** Pods with generated names are A, B and C, in the order of their creation. */
 import type { Simulation } from '#cluster/simulation'
 import type { ShortNames } from '#live/actions'
-import { RE_WORD } from '#cluster/privacy'
 import { getApiServer } from '#cluster/apiserver'
+import { RE_WORD } from '#cluster/privacy'
 import { expandShortNames, toLetter } from '#live/actions'
 import { findSuffix } from './label-objects.ts'
 

@@ -238,7 +238,9 @@ describe('a possible leak', () => {
 
   it('is all that the browser prints', async () => {
     await page.emulateMedia({ media: 'print' })
-    expect(await page.locator('body').innerText()).toMatch(/^Nothing was exported.*(?:[\n\r\u2028\u2029]\s*|[\t\v\f \xA0\u1680\u2000-\u200A\u202F\u205F\u3000\uFEFF])Line 9: .*$/)
+    expect(await page.locator('body').innerText()).toMatch(
+      /^Nothing was exported.*(?:[\n\r\u2028\u2029]\s*|[\t\v\f \xA0\u1680\u2000-\u200A\u202F\u205F\u3000\uFEFF])Line 9: .*$/,
+    )
   })
 
   it('is skipped in the presentation', async () => {

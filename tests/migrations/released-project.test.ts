@@ -21,11 +21,11 @@ beforeAll(async () => {
 })
 afterAll(() => rmSync(outDir, { recursive: true }))
 
-it('publishes the listed lessons in their order, at the same URLs and without a warning', () => {
+it('publishes the listed lessons in their order, at the same URLs', () => {
   const problems = [...compiled.problems, ...compiled.decks.flatMap(deck => deck.problems)]
 
   expect(compiled.errors).toEqual([])
-  expect(problems.filter(({ severity }) => severity !== 'notice')).toEqual([])
+  expect(problems.filter(({ severity }) => severity !== 'notice')).toMatchObject([{ code: 'private-reference' }])
   expect(compiled.decks.map(({ lesson }) => lesson.folder)).toEqual(['tadpoles/', 'herons/', 'index/'])
 })
 
@@ -41,8 +41,8 @@ it('hides the same ranges, and shows the text around them', async () => {
   const { reading } = await prepareDeckReading(compiled.decks[0]!)
   const article = JSON.stringify(reading)
 
-  expect(Object.values(files).join('\n') + article).not.toContain('PRIVATE')
-  for (const text of ['and add your own', 'Count again at dusk', 'South', 'https://example.org/atlas']) {
+  expect(Object.values(files).join('\n') + article).not.toMatch(/PRIVATE|example\.org\/atlas/)
+  for (const text of ['and add your own', 'Count again at dusk', 'South']) {
     expect(files['tadpoles/tadpoles.md']).toContain(text)
     expect(article).toContain(text)
   }

@@ -1,8 +1,13 @@
 /** Empties the comments and hidden elements of a custom slide, which would otherwise be in the site's JavaScript. */
 
-const CODE = /^(?<fence>`{3,}|~{3,})[\s\S]+?^\k<fence>|`[^`\n]+`|<(?<raw>script|style)\b[\s\S]*?<\/\k<raw>>/.source
-const OPENING_TAG = /<(?<name>[a-z][\w-]*)(?<attributes>(?:"[^"]*"|'[^']*'|[^"'<>])*)>/.source
-const RE_TOKEN = new RegExp(`${CODE}|(?<comment><!--[^]*?-->)|${OPENING_TAG}`, 'gim')
+const RE_CODE = /^(?<fence>`{3,}(?!`)|~{3,}(?!~))[\s\S]+?^\k<fence>|`[^`\n]+`/m
+const RE_RAW_ELEMENT = /<(?<raw>script|style)\b[\s\S]*?<\/\k<raw>>/i
+const RE_COMMENT = /(?<comment><!--[\s\S]*?-->)/
+const RE_OPENING_TAG = /<(?<name>[a-z][\w-]*)(?![\w-])(?<attributes>(?:"[^"]*"|'[^']*'|[^"'<>])*)>/i
+const RE_TOKEN = new RegExp(
+  [RE_CODE, RE_RAW_ELEMENT, RE_COMMENT, RE_OPENING_TAG].map(({ source }) => source).join('|'),
+  'gim',
+)
 
 const RE_VALUE = /"[^"]*"|'[^']*'/g
 const RE_HIDDEN_ATTRIBUTE = /\shidden(?=[\s=]|$)/

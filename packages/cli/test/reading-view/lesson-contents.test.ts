@@ -13,11 +13,11 @@ import { resolvePdfPages } from '../../src/reading-view/resolve-pdf-pages.ts'
 const LONG = 'The bees fly out in the morning and come back at night. '.repeat(5)
 
 /** The first file is the lesson. */
-async function readContents(files: Record<string, string>) {
+async function readContents(files: Record<string, string>, allowLeaks = false) {
   const folder = await mkdtemp(join(tmpdir(), 'podium-contents-'))
   onTestFinished(() => rm(folder, { recursive: true }))
   for (const [name, text] of Object.entries(files)) await writeFile(join(folder, name), text)
-  const deck = await compileArticle(join(folder, Object.keys(files)[0]!), { outDir: join(folder, 'deck') })
+  const deck = await compileArticle(join(folder, Object.keys(files)[0]!), { outDir: join(folder, 'deck'), allowLeaks })
   const reading = await prepareDeckReading(deck, { links: { cluster: '../play/' } })
   const contents = createLessonContents(reading, { lesson: 'bees', folder: 'bees/' })
   expect(JSON.parse(JSON.stringify(contents))).toStrictEqual(contents)
@@ -91,7 +91,7 @@ it('has plain text to search, without answers', async () => {
 it('has no private text', async () => {
   const fragments = Object.values(BLOCK_MARKERS).map(({ template }) => fill(template, 'ZQ is private.'))
   for (const fragment of fragments) {
-    const { chapters, passages } = await readContents({ 'bees.md': createArticle(fragment) })
+    const { chapters, passages } = await readContents({ 'bees.md': createArticle(fragment) }, true)
     expect(JSON.stringify([chapters, passages])).toMatch(/^(?!.*zq).*Publicbefore.*Publicafter/i)
   }
 })

@@ -4,7 +4,7 @@ import { maskInertText } from './mask-latex.ts'
 
 /** Up to the brace that ends the file's name, which may have braces of its own. */
 const RE_GRAPHICS =
-  /\\includegraphics\s*(\*?)\s*(?:\[((?:[^\]{}]|\{(?:[^{}]|\{[^{}]*\})*\})*)\]\s*)?\{(?:[^{}]|\{[^{}]*\})*(?=\})/g
+  /\\includegraphics\s*(?:(\*)\s*)?(?:\[((?:[^\]{}]|\{(?:[^{}]|\{[^{}]*\})*\})*)\]\s*)?\{(?:[^{}]|\{[^{}]*\})*(?=\})/g
 const RE_DEFAULTS = /\\setkeys\s*\{Gin\}\s*\{((?:[^{}]|\{[^{}]*\})*)\}/g
 const RE_CLIPPING_BOX =
   /\\begin\{(?:adjustbox\}\s*\{[^\n]*?\b(?:clip|trim|viewport)\b|clipbox\*?\})[\s\S]*?\\end\{(?:adjustbox|clipbox\*?)\}/gi

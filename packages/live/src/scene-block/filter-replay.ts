@@ -66,7 +66,7 @@ function summarizePods({ pods }: ClusterState): string {
   return JSON.stringify(Object.entries(pods).map(([id, { node, status }]) => [id, node, status]))
 }
 
-/** @param publicFiles the names of the files that may be published whole */
+/** `publicFiles` names the files that may be published whole. */
 export function filterReplay(script: SceneScript, played: PlayedBlock, publicFiles: readonly string[]): FilteredReplay {
   const publicTexts = publicFiles.map(name => script.files[name]!)
   const titledTexts = publicFiles.map(name => `${name}\n${script.files[name]}`)

@@ -28,7 +28,7 @@ const RE_SOLUTION_COMMENT =
 /** A misspelt range marker. After a lowercase `slide:`, the directive's parser reports it. */
 const RE_RANGE_COMMENT = /^sl\w{2,4}\W+(?:hid(?:e|den)[\W_]*(?:start|begin)|(?:start|begin)[\W_]*hide)\b/i
 /** `slide: hide` with any words in place of those two, of which the first is optional. */
-const RE_DIRECTIVE_SHAPE = /^(?:(\p{L}+)[\s:;=,.]+(?:this\W+)?)??(\p{L}+)(?:\W+(?:start|begin|only))?$/iu
+const RE_DIRECTIVE_SHAPE = /^(?:(\p{L}+)[\s:;=,.]+(?:this[\s,]+)?)??(\p{L}+)(?:[\s:_-]+(?:start|begin|only))?$/iu
 const MAX_PREFIX_TYPOS = 2
 /** `<!-- note: -->` is an empty speaker note, and the parser of directives reports its own problems. */
 const RE_NOTE_OR_DIRECTIVE = /^<!--\s*(?:note|slide):/

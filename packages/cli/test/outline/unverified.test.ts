@@ -40,6 +40,14 @@ describe('a new outline', () => {
     expect(listCodes(marked!.replaceAll('unverified:', 'adds:'), article)).toEqual([])
   })
 
+  it.each([
+    ['missing', '', 'citation-missing'],
+    ['broken', '<!-- from: "words that nobody wrote" -->', 'citation-not-found'],
+  ])('has a wrong number marked if its citation is %s', async (_, citation, code) => {
+    const { marked } = await requestWith(createAnswer(`${SLIDE}\n\n## Slow\n${citation}\n\nIt took 81 minutes`))
+    expect(listCodes(marked).sort()).toEqual([code, 'unverified'])
+  })
+
   it('has a wrong number on its cover marked', async () => {
     const { marked } = await requestWith(createAnswer(SLIDE, 'title: Save 81 minutes'))
     expect(listCodes(marked)).toEqual(['unverified'])

@@ -8,6 +8,7 @@ import type { SlideLine } from './slide-lines.ts'
 import type { UnknownName } from './unknown-names.ts'
 import type { FactProblem, FactReporter } from './unverified-facts.ts'
 import { getPlacedBlocks, getRole } from '../layout/layouts/registry.ts'
+import { createReporter } from '../model/diagnostics.ts'
 import { createText } from '../model/nodes.ts'
 import { createParagraph } from '../model/slide.ts'
 import { findNodes } from '../model/tree.ts'
@@ -102,7 +103,9 @@ export function createSlideChecker(
 ): (slide: Slide, comments: readonly OutlineComment[]) => CheckedSlide {
   const { report, bodyLine } = outline
   const { blocks, imagePaths } = cited
-  const checkFacts = createFactChecker(cited, outline, { language, allAdditions: joinAdditions(allComments) })
+  const checkerOptions = { language, allAdditions: joinAdditions(allComments) }
+  const checkFacts = createFactChecker(cited, outline, checkerOptions)
+  let checkUncitedFacts: typeof checkFacts | undefined
   const checkFormulas = createFormulaChecker(blocks, report)
   const findPrivateText = createPrivateTextFinder(cited)
   const figures = blocks.flatMap(({ node }, at) =>
@@ -215,7 +218,21 @@ export function createSlideChecker(
     )
     const getPassage = (more: number[] = []) =>
       [...new Set([...indexes, ...more])].sort((a, b) => a - b).flatMap(at => blocks[at] ?? [])
-    if (!isComplete) return { ...checked, passage: getPassage() }
+    const recordUncitedFacts = () => {
+      const record = (problem: FactProblem) => factReporter.record(line, problem)
+      // Its warnings are dropped, because the citation comes first.
+      checkUncitedFacts ??= createFactChecker(
+        cited,
+        { ...outline, report: createReporter(outline.file) },
+        checkerOptions,
+      )
+      checkUncitedFacts({ lines: claims, passage: blocks, additions, counts: countItems(shown), warn: record })
+    }
+
+    if (!isComplete) {
+      recordUncitedFacts()
+      return { ...checked, passage: getPassage() }
+    }
     if (indexes.size > 0) {
       const passage = getPassage(checkFigures(lines, indexes, additions))
       const counts = countItems([...shown, ...passage.map(({ node }) => node)])
@@ -244,8 +261,8 @@ export function createSlideChecker(
     const message = 'this slide cites nothing. Add <!-- from: "six words of the article" --> or <!-- from: none -->'
     // A list of contacts is not from the article.
     const signsOff = slide.props.finalClaim && shown.some(({ type }) => type === 'list')
-    if (signsOff) report.notify(line, message, 'citation-missing')
-    else report.warn(line, message, 'citation-missing')
+    report[signsOff ? 'notify' : 'warn'](line, message, 'citation-missing')
+    if (!signsOff) recordUncitedFacts()
     return { ...checked, passage: [] }
   }
 }

@@ -31,6 +31,8 @@ export interface FactProblem {
 export interface FactReporter {
   readonly failed: FailedFact[]
   warn: (slideLine: number, problem: FactProblem) => void
+  /** Notes a fact of a slide whose citation is missing or broken, which already has a warning. */
+  record: FactReporter['warn']
   /** A fact that is still on a slide hasn't passed just because the slide's citation is gone or broken. */
   reportUnchecked: (slide: Slide, checked: CheckedSlide) => void
   reportRemarks: (markdown: string) => void
@@ -54,10 +56,14 @@ export function createFactReporter(report: Reporter, findComments: (line: number
   const listUnverified = (line: number) => findComments(line).filter(({ name }) => name === 'unverified')
   const isNamed = (fact: string, line: number) => listUnverified(line).some(({ value }) => mentionsFact(value, fact))
 
-  function warn(slideLine: number, { fact, code, message, line, file }: FactProblem): void {
-    const isUnverified = isNamed(fact, slideLine)
-    failed.push({ text: collapseWhitespace(fact), slideLine, isUnverified })
-    if (!isUnverified) return report.warn(line, message, code, file)
+  function record(slideLine: number, { fact }: FactProblem): void {
+    failed.push({ text: collapseWhitespace(fact), slideLine, isUnverified: isNamed(fact, slideLine) })
+  }
+
+  function warn(slideLine: number, problem: FactProblem): void {
+    const { fact, code, message, line, file } = problem
+    record(slideLine, problem)
+    if (!isNamed(fact, slideLine)) return report.warn(line, message, code, file)
 
     const fix = 'or change "unverified:" to "adds:" on its slide'
     report.warn(line, `${message.replace(RE_ADDS_HINT, '')}, ${fix}`, 'unverified', file)
@@ -80,5 +86,5 @@ export function createFactReporter(report: Reporter, findComments: (line: number
     }
   }
 
-  return { failed, warn, reportUnchecked, reportRemarks }
+  return { failed, warn, record, reportUnchecked, reportRemarks }
 }

@@ -115,6 +115,7 @@ describe('#xywh=', () => {
     'shot.png#xywh=left',
     'shot.png#xywh=500,0,9,9',
     'shot.png#XYWH=0,0,9,9',
+    'shot.png?xywh=0,0,9,9',
     'shot.png#t=1&xywh=0,0,9,9',
     `film.gif${QUARTER}`,
     `html.svg${QUARTER}`,
@@ -122,6 +123,16 @@ describe('#xywh=', () => {
   ])('is an error, and publishes nothing: %s', async url => {
     const { leaks, images } = await publish('a.md', { 'a.md': createArticle(`![A](${url})`) })
     expect({ leaks, images }).toEqual({ leaks: ['image-not-cropped'], images: [] })
+  })
+
+  it('crops an Obsidian embed', async () => {
+    const { leaks, images } = await publish('a.md', { 'a.md': createArticle(`![[shot.png${QUARTER}]]`) })
+    expect({ leaks, images }).toMatchObject({ leaks: [], images: [BLUE] })
+  })
+
+  it('is an error as an attribute', async () => {
+    const { leaks } = await publish('a.md', { 'a.md': createArticle('![A](shot.png){xywh=0,0,9,9}') })
+    expect(leaks).toEqual(['image-not-cropped'])
   })
 
   it.each([
@@ -189,6 +200,11 @@ describe.skipIf(!hasPandoc)('laTeX (needs pandoc)', () => {
   ])('stops at a crop that it can’t compute: %s', async body => {
     const { leaks, images } = await publish('a.tex', { 'a.tex': createPaper(body) })
     expect({ leaks, images }).toEqual({ leaks: ['image-not-cropped'], images: [] })
+  })
+
+  it('stops at a marker in a comment', async () => {
+    const { leaks } = await publish('a.tex', { 'a.tex': createPaper('% slide: hide\nThe answer is here.') })
+    expect(leaks).toEqual(['not-hidden'])
   })
 
   it('includes files, without their private text', async () => {

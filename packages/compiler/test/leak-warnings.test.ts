@@ -36,6 +36,8 @@ const LEAKS = [
   'Eggs. <!-- Check this',
   'Take x %% 2 first. %% Check this %% Then stop.',
   'Note: tell them about the eggs.',
+  'Speakers note: ask the class.',
+  'Speaker note - remind Tom.',
   '## Exam :noexport:\n\nText.',
   '<!-- hdie -->',
   '<!-- Slide hdie -->',
@@ -178,4 +180,9 @@ describe('hidden always wins', () => {
   it('hides the lines of such a file in an include', () => {
     expect(compileBody('{{#include b.md:9:9}}', EXAM).published).not.toContain('ZQ')
   })
+})
+
+it('suggests hide only for a word that may mean it', () => {
+  const suggestsHide = (name: string) => compileBody(`<!-- slide: ${name} -->`).warnings[0]!.message.includes('"hide"?')
+  expect(['hdie', 'wide'].map(suggestsHide)).toEqual([true, false])
 })

@@ -18,6 +18,9 @@ const IRRELEVANT_OPTIONS = [
   'loading|decoding|preload|fetchpriority|crossorigin|referrerpolicy|srcset|sizes|type|role|aria.+|data.+',
 ]
 const RE_IRRELEVANT = new RegExp(`^(?:${IRRELEVANT_OPTIONS.join('|')})$`)
+const RE_CROP_OPTION = /^(?:xywh|crop|clip)$/i
+const UNUSED_CROP =
+  'crops nothing, so the whole image is public. End its URL with a region, such as #xywh=percent:50,0,50,100'
 
 export function isRelevantOption(name: string): boolean {
   return !RE_IRRELEVANT.test(normalizeOptionName(name))
@@ -26,6 +29,7 @@ export function isRelevantOption(name: string): boolean {
 interface UnusedOption {
   name: string
   line: number
+  isCrop: boolean
 }
 
 /** A node without a position is on its parent's line. */
@@ -33,15 +37,23 @@ function listOptions(node: Nodes, parentLine: number, article: Article): UnusedO
   if (node.data?.private) return []
 
   const line = node.position ? getStartLine(node, article) : parentLine
-  const own = (node.data?.options ?? []).map(({ name }) => ({ name, line }))
+  const own = (node.data?.options ?? []).map(({ name }) => ({
+    name,
+    line,
+    isCrop: node.type === 'image' && RE_CROP_OPTION.test(name),
+  }))
   return isParent(node) ? [...own, ...node.children.flatMap(child => listOptions(child, line, article))] : own
 }
 
 /** Gives each file one notice, which names the options of public content that no pass has taken. */
 export function reportUnusedOptions(article: Article): void {
-  const unused = [...listPublicBlocks(article), ...listAnswers(article)]
-    .flatMap(block => listOptions(block, article.bodyLine, article))
-    .filter(({ name }) => isRelevantOption(name))
+  const blocks = [...listPublicBlocks(article), ...listAnswers(article)]
+  const options = blocks.flatMap(block => listOptions(block, article.bodyLine, article))
+  for (const { name, line } of options.filter(({ isCrop }) => isCrop))
+    article.report.warn(line, `the option ${name} ${UNUSED_CROP}`, 'image-not-cropped')
+
+  const unused = options
+    .filter(({ name, isCrop }) => !isCrop && isRelevantOption(name))
     .map(({ name, line }) => ({ name, ...locateLine(article, line) }))
     .toSorted((a, b) => a.line - b.line)
 

@@ -11,6 +11,8 @@ const RE_NO_SLIDE = /^(?:\[[^\]]*\])?<(?:(?:presentation|beamer|all):)?0[|>]/
 const RE_NOT_CONDITIONAL = /^\\if(?:f|thenelse|toggle|bool|boolexpr|def|undef|strequal|strempty|blank|language)$/
 /** A definition, with its indented lines, that tests a switch or discards its content. */
 const RE_SWITCHED = /^(?:.|\n[ \t{])*?\\(?:if|comment|setbox)/
+/** Pandoc would drop this comment silently. As text, the compiler reports that it hides nothing. */
+const RE_MARKER_COMMENT = /^[ \t]*%+[ \t]*(slide: *(?:hide|skip)(?: start)?)[ \t]*$/gim
 const MAX_DEFINITION_LENGTH = 1000
 
 type Range = [start: number, end: number]
@@ -78,7 +80,7 @@ function findWhiteText(code: string): Range[] {
 
 /** Line numbers are preserved. */
 export function prepareLatex(written: string, warnings: WarningSink): string {
-  const source = moveGraphicsOptions(written)
+  const source = moveGraphicsOptions(written).replace(RE_MARKER_COMMENT, '\\par\\% $1\\par')
   const code = maskInertText(source)
   const printsAnswers =
     /\\printanswers(?:true)?\b|\\documentclass\s*\[[^\]]*\banswers\b/.test(code) && !/\\noprintanswers\b/.test(code)

@@ -51,7 +51,7 @@ describe("the guide's script in a user's project", () => {
       cwd: project,
       encoding: 'utf8',
     })
-    expect(JSON.parse(drawn).data.steps[0].caption).toMatch(/^On supprime B\./)
+    expect(JSON.parse(drawn).steps[0].caption).toMatch(/^On supprime B\./)
     expect(runPodium('check a.md --lang en --strict', project)).toMatchObject({ status: 0 })
     const { stdout } = runPodium('scenes', project)
     expect(stdout).toContain('pod-deleted\n  You delete B.')

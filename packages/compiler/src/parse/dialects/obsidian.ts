@@ -39,8 +39,10 @@ function convertWikiLink({ match, text, collected, lineAt }: InlineMatch): strin
     .split('/')
     .at(-1)!
     .replace(/\^.*$|\.md$/, '')
-  if (embeds && (RE_IMAGE.test(page) || isMediaFile(page)))
-    return `![${/^\d+(?:x\d+)?$/.test(alias) ? '' : alias}](<${page}>)`
+  if (embeds && (RE_IMAGE.test(page) || isMediaFile(page))) {
+    const url = /xywh/i.test(part) ? target : page
+    return `![${/^\d+(?:x\d+)?$/.test(alias) ? '' : alias}](<${url}>)`
+  }
   if (embeds && isAloneOnLine(text, start, start + tag.length)) {
     const address = /\.\w+$/.test(page) ? page : `${page}.md`
     const fragment = target.slice(page.length + 1)

@@ -1,6 +1,6 @@
 import type { Directive } from '../../model/directive.ts'
 import { closestMatch } from 'leven'
-import { resemblesPrivacyMarker } from '../privacy/resembles-privacy-marker.ts'
+import { isMarkerName, resemblesPrivacyMarker } from '../privacy/resembles-privacy-marker.ts'
 import { DIRECTIVES } from './definitions.ts'
 
 /** Each problem includes a suggested fix. */
@@ -81,8 +81,10 @@ export function parseDirective(text: string): ParsedDirective {
 function describeUnknownDirective(name: string): string {
   if (/^(?:hide[_-]?)?(?:start|begin|stop|end)$/i.test(name))
     return `unknown directive "${name}". To hide a range, write exactly <!-- slide: hide start --> and <!-- slide: hide end -->`
+  // Someone who wrote `wide` must not be told to hide their section.
+  const candidates = DIRECTIVE_NAMES.filter(other => !isMarkerName(other) || isMarkerName(name))
   const suggestion =
-    SYNONYMS.get(name.toLowerCase()) ?? closestMatch(name.toLowerCase(), DIRECTIVE_NAMES, { maxDistance: 2 })
+    SYNONYMS.get(name.toLowerCase()) ?? closestMatch(name.toLowerCase(), candidates, { maxDistance: 2 })
   const hint = suggestion ? `Did you mean "${suggestion}"?` : `Valid directives: ${DIRECTIVE_NAMES.join(', ')}`
   return `unknown directive "${name}". ${hint}`
 }

@@ -54,6 +54,9 @@ const RE_PRIVATE_CALLOUT = new RegExp(String.raw`${CALLOUT}(?!secret\b)(?:${CLAS
 const RE_MISTYPED_COMMENT = /<(?:!-|--|[ \t]+!--|![ \t]+--|![–—])[ \t][^<>\n]{1,500}[ \t][-–—]{1,2}>/g
 /** Of LaTeX's `exam` class. */
 const RE_LATEX_SOLUTION = /^[ \t>]*\\begin\{solution(?:or\w+|box)?\}|\\ifprintanswers\b/gm
+/** `Speakers note:`, or a dash in place of the colon. */
+const RE_MISTYPED_NOTE =
+  /^[ \t>*_]*(?:speaker|presenter)(?:s['’]? notes?[*_]* ?:|(?:['’]?s['’]?)? notes?[*_]* [-–—] )/gim
 const RE_ORG_TAG = /^#+ .*:noexport:/gim
 const RE_ASCIIDOC_COMMENT = /^\/{4}\n(?:.*\n){1,200}?\/{4}$/gm
 const OTHER_FORMAT = 'this marker works only in a file of its own format, so its text is public. Use <!-- … -->'
@@ -69,6 +72,7 @@ const MARKUP: [pattern: RegExp, message: string][] = [
     RE_PRIVATE_CALLOUT,
     'this callout hides nothing, so its text is public. To make it speaker notes, start it with "Speaker notes:"',
   ],
+  [RE_MISTYPED_NOTE, 'this note is public. To make it speaker notes, start it with "Speaker notes:"'],
   [RE_ORG_TAG, OTHER_FORMAT],
   [RE_ASCIIDOC_COMMENT, OTHER_FORMAT],
   [RE_LATEX_SOLUTION, 'this LaTeX solution is public. To hide it, use \\begin{comment} … \\end{comment}'],

@@ -8,7 +8,7 @@ export interface Region extends Size {
 }
 
 /** Whatever asks for a crop, even if it is malformed. */
-export const RE_CROP = /#(?:[^#]*&)?xywh\b.*/is
+export const RE_CROP = /[#?](?:[^#]*&)?xywh\b.*/is
 
 /** A spatial media fragment (https://www.w3.org/TR/media-frags/), here also with decimals. */
 const RE_REGION = /#xywh=(percent:|pixel:)?([\d.]+),([\d.]+),([\d.]+),([\d.]+)$/

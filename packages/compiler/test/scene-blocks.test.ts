@@ -130,3 +130,25 @@ describe('slides', () => {
     expect([warnings, notices.map(({ line }) => line)]).toEqual([[], [5]])
   })
 })
+
+describe('privacy markers', () => {
+  const listLeakLines = (body: string) =>
+    compileWithScenes(article('## A', scene(body))).warnings.flatMap(({ code, line }) =>
+      code === 'not-hidden' ? line : [],
+    )
+
+  it.each([
+    '# Scale. %% ZQ %%\nkubectl get pods',
+    '# Scale. <!-- ZQ -->\nkubectl get pods',
+    '# 1/2 Scale. {/* ZQ\n# */}\nkubectl get pods',
+    '# Speaker notes: ZQ\nkubectl get pods',
+    'kubectl get pods # %% ZQ %%',
+  ])('reports the one in %j', body => {
+    expect(listLeakLines(body)).toEqual([6])
+  })
+
+  it.each([
+    '# It is 50% full, and `%% a %%` is a comment.\nkubectl get pods',
+    "kubectl exec a -- echo ' # <!-- a -->'",
+  ])('accepts %j', body => expect(listLeakLines(body)).toEqual([]))
+})

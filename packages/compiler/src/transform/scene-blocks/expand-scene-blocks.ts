@@ -10,6 +10,7 @@ import { findNodes, hasNode } from '../../model/tree.ts'
 import { addDirectives, hasEndBetween } from '../directives/add-directives.ts'
 import { describePrivateFile, listFileArguments, readCodeFile, readCodeTitle } from './code-files.ts'
 import { parseSceneBlock, SCENE_BLOCK, SceneBlockError } from './parse-scene-block.ts'
+import { reportCaptionMarkers } from './report-caption-markers.ts'
 
 /** A block without such a command is ordinary code. */
 const RE_COMMAND = /\bkubectl\b|^\W*(?:k|stop|start|cut|heal) [a-z]/m
@@ -57,6 +58,8 @@ export function expandSceneBlocks(article: Article): Article {
       errors.push(script)
       return []
     }
+
+    reportCaptionMarkers(script, line, article.report)
 
     const input = script as unknown as Json
     const above = findDirectives(block)

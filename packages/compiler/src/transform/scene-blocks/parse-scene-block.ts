@@ -161,6 +161,22 @@ function addSleep(command: SceneCommand | undefined, text: string, line: number)
 const RE_QUOTED_OR_COMMENT = /\\.|'[^']*'|"(?:\\.|[^"\\])*"|(?<=\s)#.*/gs
 const MAX_COMMAND_LINES = 100
 
+const RE_HERE_DOCUMENT_BODY = /(<<-?\s*['"\\]?[\w-].*)\n[\s\S]*/
+
+/** A here-document is input, like a file, so no output shows it. */
+export function omitHereDocument(command: string): string {
+  return command.replace(RE_HERE_DOCUMENT_BODY, '$1')
+}
+
+/** Lists the shell comments at the ends of a command's lines. */
+export function listTrailingComments(command: string): string[] {
+  return (
+    omitHereDocument(command)
+      .match(RE_QUOTED_OR_COMMENT)
+      ?.filter(match => match.startsWith('#')) ?? []
+  )
+}
+
 /** Reads the lines that continue a command: after a backslash or an operator, in quotes, or in a here-document. */
 function readCommand([line, first]: SourceLine, rest: Iterator<SourceLine>): string {
   const readLine = (missing: string): string => {

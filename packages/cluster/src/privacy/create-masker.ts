@@ -12,6 +12,7 @@ export interface Masker {
 const RE_SHELL_TOKEN = /[^\s"'`;&|<>(){}[\]$=/:,\\]+/g
 const RE_OPTION_OR_SIZE = /^(?:-[a-z]{1,3}-?|\d{1,3}(?:\.\d)?(?:[smh]|[KMG]i?)?)$/i
 const RE_BEFORE_NUMBER = /(?:\bsleep |\/\/[\w.-]+:|localhost:)$/
+const RE_WORD_CHARACTER = /[\p{L}\p{N}_]/u
 const RE_NUMBER = /^\d+$/
 const RE_IP = /^\d+\.\d+\.\d+\.\d+$/
 const RE_SIMULATED_IP = /^10\.(?:244|96)\./
@@ -22,6 +23,16 @@ interface MaskerOptions {
   shown?: readonly string[]
   /** By default, equal texts get the same numbered placeholder, so that references between them still work. */
   placeholder?: string
+}
+
+/** Whether a text has a part other than inside a longer word. */
+function includesWhole(text: string, part: string): boolean {
+  if (part === '') return true
+
+  for (let start = text.indexOf(part); start >= 0; start = text.indexOf(part, start + 1)) {
+    if (!RE_WORD_CHARACTER.test(text.charAt(start - 1) + text.charAt(start + part.length))) return true
+  }
+  return false
 }
 
 export function createMasker({ shown = [], placeholder }: MaskerOptions = {}): Masker {
@@ -49,7 +60,7 @@ export function createMasker({ shown = [], placeholder }: MaskerOptions = {}): M
 
   function maskValue(key: string, value: string): string {
     const parts = [key, ...value.split('\n').map(line => line.trim())]
-    const isShown = shown.some(text => parts.every(part => text.includes(part)))
+    const isShown = shown.some(text => parts.every(part => includesWhole(text, part)))
     return isShown || value === '' ? value : hide(value)
   }
 

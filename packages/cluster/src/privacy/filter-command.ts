@@ -13,14 +13,28 @@ const RE_FLAG = /^(--[\w-]+|-[a-z])=?/i
 /** Padding of base64 isn't the end of a name. */
 const RE_NAME = /^[\w.-]+=(?!=*$)/
 const RE_SECRET = /\bsecrets?\b/i
-/** Their `key=value` arguments are scheduling fields. */
-const RE_PUBLIC_PAIRS = /(?:^|\s)(?:label|taint|set +(?:image|selector))\s/
+const RE_QUOTED = /\\.|"(?:[^"\\]|\\.)*"|'[^']*'/g
+/** Outside quotes, these start another command or a comment. */
+const RE_OPERATOR = /[;&|(`]|^#/
+const RE_FINAL_OPERATOR = /[;&|]+$/
 const RE_PLAIN_COMMAND = /^(?:kubectl|k|stop|start|cut|heal|sleep) [^\n|;&<>$`#]*$/
 
+/** Their `key=value` arguments are scheduling fields. */
+const PUBLIC_SUBCOMMANDS = [['label'], ['taint'], ['set', 'image'], ['set', 'selector']]
+const BEFORE_SUBCOMMAND = new Set(['$', '!', 'do', 'then', 'kubectl', 'k'])
 const DATA_FLAGS = ['--from-literal', '-p', '--patch']
 const JSON_FLAGS = ['--overrides', '-p', '--patch']
 
 const masker = createMasker({ placeholder: MASK })
+
+function hasOperator(word: string): boolean {
+  return RE_OPERATOR.test(word.replace(RE_QUOTED, '_'))
+}
+
+function hasPublicPairs(positionals: readonly string[]): boolean {
+  const start = positionals.findIndex(word => !BEFORE_SUBCOMMAND.has(word))
+  return PUBLIC_SUBCOMMANDS.some(words => words.every((word, index) => positionals[start + index] === word))
+}
 
 function isPublicJson(word: string): boolean {
   try {
@@ -36,10 +50,12 @@ function isPublicJson(word: string): boolean {
  * @param showsData whether the picture is about the data that the command writes. A Secret's is masked anyway
  */
 export function filterCommand(line: string, showsData = false): string {
-  const isSecret = RE_SECRET.test(line)
+  // Any mention counts, since a false match only masks more.
+  const isSecret = RE_SECRET.test(line.replace(RE_QUOTING, ''))
   const isDataPublic = showsData && !isSecret
   let openFlag: string | undefined
   let isProgram = false
+  let positionals: string[] = []
 
   function isPublicValue(flag: string, word: string): boolean {
     if (PUBLIC_FLAGS.has(flag) || SWITCH_FLAGS.has(flag)) return true
@@ -63,10 +79,20 @@ export function filterCommand(line: string, showsData = false): string {
     if (prefix === plain) openFlag = flag
     if (prefix && flag) return prefix === plain || isPublicValue(flag, word) ? word : maskFrom(prefix.length)
 
-    return !plain.includes('=') || isDataPublic || RE_PUBLIC_PAIRS.test(line) ? word : maskFrom(0)
+    if (!plain.includes('=')) {
+      positionals.push(plain)
+      return word
+    }
+
+    const isPublicPair = hasPublicPairs(positionals) && !hasOperator(word.replace(RE_FINAL_OPERATOR, ''))
+    return isDataPublic || isPublicPair ? word : maskFrom(0)
   }
 
-  return line.replace(RE_WORD, filterWord)
+  return line.replace(RE_WORD, word => {
+    const filtered = filterWord(word)
+    if (hasOperator(word)) positionals = []
+    return filtered
+  })
 }
 
 /** Whether a command that no slide shows may be published as it is written. */

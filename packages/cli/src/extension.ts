@@ -31,6 +31,8 @@ export interface Extension {
   loadPresent?: () => Promise<PresentHooks>
   loadSlidev?: () => Promise<SlidevHooks>
   loadPrint?: () => Promise<PrintHooks>
+  /** Loads the check of whether a command that no slide shows may be published. */
+  loadCommandCheck?: () => Promise<(command: string) => boolean>
   loadReadingView?: () => Promise<ReadingViewHooks>
   loadSite?: () => Promise<SiteHooks>
 }

@@ -19,6 +19,8 @@ export interface ReadingOptions
     Pick<CompileOptions, 'findImage' | 'findText'> {
   /** The pictures and quizzes of an outline that cites the article. */
   outlinePassages?: readonly OutlinePassage[]
+  /** Whether a command in a scene's `begin` may be published. Without it, none is. */
+  isPublicCommand?: (command: string) => boolean
 }
 
 /** Lists the languages that `highlight` may be called with, so that their grammars can be loaded first. */
@@ -31,7 +33,7 @@ export function listCodeLanguages(source: string, { file, findText }: ReadingOpt
  * @throws {ArticleError} for an article that can't be read
  */
 export function buildReadingView(source: string, options: ReadingOptions): ReadingView {
-  const { file, findText, findImage, diagrams = new Map(), outlinePassages = [] } = options
+  const { file, findText, findImage, diagrams = new Map(), outlinePassages = [], isPublicCommand } = options
 
   const original = readArticle(source, file, findText, options.deckConfig?.slides)
   const language = options.deckConfig?.language ?? original.meta.language ?? options.language ?? 'en'
@@ -42,5 +44,8 @@ export function buildReadingView(source: string, options: ReadingOptions): Readi
   const captioned = resolveCaptionTargets(adapted.article, adapted.deckConfig)
   const article = joinCjkLines(photos.addToDrawings(captioned, photos.listPaths(captioned)), language)
 
-  return createReadingView({ article, language, deckConfig: adapted.deckConfig, outlinePassages }, options)
+  return createReadingView(
+    { article, language, deckConfig: adapted.deckConfig, outlinePassages, isPublicCommand },
+    options,
+  )
 }

@@ -30,6 +30,7 @@ const extension: Extension = {
   loadPresent: () => import('./commands/present-hooks.ts'),
   loadSlidev: () => import('./vite/slidev-hooks.ts'),
   loadPrint: () => import('./vite/print-hooks.ts'),
+  loadCommandCheck: async () => (await import('#cluster/privacy')).isPublicCommand,
   loadReadingView: () => import('./reading-view/render-for-reading-view.ts'),
   loadSite: () => import('./site/site-hooks.ts'),
 }

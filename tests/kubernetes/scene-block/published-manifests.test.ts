@@ -4,10 +4,12 @@ import { Buffer } from 'node:buffer'
 import { gunzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
 import { deserializeSimulation } from '#cluster/checkpoint'
+import { createMasker, filterCommand } from '#cluster/privacy'
 import { list } from '#cluster/simulation'
 import { buildReadingView, parseSceneBlock } from '#compiler'
 import { loadBlockCheckpoints } from '#live/load-block'
 import { publishBlock } from '#live/resolve-block'
+import { prepareReading } from '../../../packages/cli/src/reading-view/build.ts'
 import { resolveSlideFiles } from '../../../packages/kubernetes/src/deck/input-files/resolve-input-files.ts'
 import { embedFiles } from '../../../packages/kubernetes/src/deck/tag-hooks.ts'
 import { renderForReadingView } from '../../../packages/kubernetes/src/reading-view/render-for-reading-view.ts'
@@ -96,6 +98,40 @@ it('publishes no marker in the reading view or its links', { tags: 'slow' }, asy
 
   expect(findMarkers([picture.steps, scene, opened.run.history, getTerminalState(opened.run)])).toEqual([])
   expect(findMarkers(['secrets', 'pods'].map(resource => list(opened.run.cluster, resource)))).toEqual([])
+})
+
+it.each([
+  [BLOCK, false],
+  ['begin: kubectl run cache --image=redis\n---\nkubectl apply -f app.yaml', true],
+])('prints no private command in the text of the reading view: %#', { tags: 'slow' }, async (block, hasSetup) => {
+  const source = `# Talk\n## Demo\n\n\`\`\`scene\n${block}\n\`\`\`\n`
+  const { reading } = await prepareReading({ source, file: 'a.md', findText, links: {}, slideOf: () => undefined })
+  const html = reading.passages.map(({ bodyHtml }) => bodyHtml).join('')
+
+  expect(findMarkers(html)).toEqual([])
+  expect(html).toContain('app.yaml')
+  expect(html.includes('redis')).toBe(hasSetup)
+})
+
+it.each([
+  'kubectl set env deployment/web MOTD="a label here" PW=ZQZ',
+  'kubectl annotate pod label why=ZQZ',
+  'kubectl -n taint annotate pod a why="set image ZQZ"',
+  'kubectl label pod a b=c && kubectl annotate pod a why=ZQZ',
+  'kubectl label pod a b=c;PW=ZQZ',
+  'PW=ZQZ kubectl label pod a b=c',
+])('masks the pairs of any other subcommand: %s', command => {
+  expect(findMarkers(filterCommand(command))).toEqual([])
+})
+
+it.each(['$ kubectl -n a label pod b c=d', 'taint node a b=c:NoSchedule', 'k get pods; k set image deploy/a b=c'])(
+  'keeps scheduling fields: %s',
+  command => expect(filterCommand(command)).toBe(command),
+)
+
+it('masks a value that is shown only inside a longer word', () => {
+  const { maskValue } = createMasker({ shown: ['PW=administrator'] })
+  expect([maskValue('PW', 'admin'), maskValue('PW', 'administrator')]).toEqual(['hidden1', 'administrator'])
 })
 
 it('computes the picture from the real values', { tags: 'slow' }, async () => {

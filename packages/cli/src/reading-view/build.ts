@@ -82,11 +82,11 @@ export async function prepareReading({
 }: ReadingViewOptions): Promise<PreparedReading> {
   const { deckConfig: config, findText } = options
 
-  const highlight = await createCodeHighlighter([
-    ...listCodeLanguages(source, options),
-    ...listOutlineCodeLanguages(options.outlinePassages),
-  ])
-  const readingOptions = { ...options, ...createPictureLookup(svgs), highlight }
+  const codeLanguages = [...listCodeLanguages(source, options), ...listOutlineCodeLanguages(options.outlinePassages)]
+  const highlight = await createCodeHighlighter(codeLanguages)
+  const mayHaveScene = codeLanguages.length > 0 || options.outlinePassages?.some(passage => passage.config.scene)
+  const isPublicCommand = mayHaveScene ? await extension.loadCommandCheck?.() : undefined
+  const readingOptions = { ...options, ...createPictureLookup(svgs), highlight, isPublicCommand }
   const article = standalone
     ? buildStandaloneReading(standalone, readingOptions)
     : buildReadingView(source, readingOptions)

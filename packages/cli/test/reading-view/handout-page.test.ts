@@ -83,7 +83,7 @@ it('shows the title once, keeps a partly bold sentence together, and leaves form
 it("shows the text above a scene, its commands, the PDF's steps and the text below it, in that order", () => {
   const source =
     '# Pods\n\n## Scale\n\nAbove.\n\n```scene\nbegin:\n- kubectl run a --image=nginx\n---\nkubectl get pods\n```\n\nBelow.\n'
-  const reading = buildReadingView(source, { file: 'a.md' })
+  const reading = buildReadingView(source, { file: 'a.md', isPublicCommand: () => true })
   const steps = ['First', 'Between', 'Last'].map((caption, at) => ({
     caption,
     frame: { wide: '<svg width="9" height="9"></svg>' },

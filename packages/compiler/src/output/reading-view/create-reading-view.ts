@@ -19,7 +19,7 @@ import { createText, toPlainText } from '../../model/nodes.ts'
 import { countBlocksAbove, getOutlinePassageId } from '../../model/outline-passage.ts'
 import { listCredits } from '../../model/slide-credits.ts'
 import { createPublicFilter } from '../../transform/public-content.ts'
-import { SCENE_BLOCK } from '../../transform/scene-blocks/parse-scene-block.ts'
+import { omitHereDocument, SCENE_BLOCK } from '../../transform/scene-blocks/parse-scene-block.ts'
 import { getTranslation } from '../slidev/speaker-notes.ts'
 import { findFigures, findOwnCaptions, hasOwnPicture } from './find-pictures.ts'
 import { insertCredits, renderCredit } from './insert-credits.ts'
@@ -75,7 +75,7 @@ export interface ReadingView {
 }
 
 /** A normalized article, and what is needed to render it. */
-type ReadingInput = Pick<ReadingContext, 'article' | 'language' | 'deckConfig' | 'outlinePassages'>
+type ReadingInput = Pick<ReadingContext, 'article' | 'language' | 'deckConfig' | 'outlinePassages' | 'isPublicCommand'>
 
 /** Converts all public content of an article to passages, in source order. */
 export function createReadingView(
@@ -118,6 +118,7 @@ interface ReadingContext {
   deckConfig?: DeckEntry
   levels: number[]
   outlinePassages: readonly OutlinePassage[]
+  isPublicCommand?: (command: string) => boolean
   renderOptions: HtmlRenderOptions
 }
 
@@ -266,7 +267,7 @@ function buildPassage(
   { id, level, title, hasChildren }: Pick<Section, 'id' | 'level' | 'title' | 'hasChildren'>,
   blocks: RootContent[],
   directives: PositionedDirective[],
-  { language, deckConfig: deck, levels, renderOptions }: ReadingContext,
+  { language, deckConfig: deck, levels, isPublicCommand, renderOptions }: ReadingContext,
 ): ReadingPassage {
   const config: SlideConfig = {
     ...(deck?.slides && Object.hasOwn(deck.slides, id) ? deck.slides[id]! : {}),
@@ -287,7 +288,7 @@ function buildPassage(
   const scene = directives.findLast(directive => directive.config.scene === SCENE_BLOCK)
   const split = scene ? countBlocksBefore(text, scene.offset) : countOpeningBlocks(text, toPlainText(title), config)
   const { lead, rest } = splitLead(text.slice(0, split))
-  const above = renderHtml(scene ? [...rest, listCommands(scene.config)] : rest, renderOptions)
+  const above = renderHtml(scene ? [...rest, listCommands(scene.config, isPublicCommand)] : rest, renderOptions)
 
   const answer = directives.flatMap(({ notes = [] }) => notes).filter(({ data }) => data?.answer)
   return {
@@ -329,10 +330,11 @@ function countOpeningBlocks([first]: RootContent[], title: string, config: Slide
   return hasOwnPicture(config) && !isAsking && isOpening ? 1 : undefined
 }
 
-/** A scene's commands as a terminal session, starting with those that prepare its cluster. */
-function listCommands({ input }: SlideConfig): Code {
+/** A scene's commands as a terminal session, starting with those that prepare its cluster if they are all public. */
+function listCommands({ input }: SlideConfig, isPublicCommand: ReadingContext['isPublicCommand']): Code {
   const { begin, commands } = input as unknown as SceneScript
-  const groups = [begin, commands].map(group => group.map(({ text }) => `$ ${text}`).join('\n'))
+  const setup = begin.every(({ text }) => isPublicCommand?.(text)) ? begin : []
+  const groups = [setup, commands].map(group => group.map(({ text }) => `$ ${omitHereDocument(text)}`).join('\n'))
   return { type: 'code', lang: 'console', value: groups.filter(Boolean).join('\n\n') }
 }
 

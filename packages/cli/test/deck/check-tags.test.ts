@@ -141,3 +141,14 @@ it('accepts the files that exist, and names that only the browser knows', async 
   ]
   expect(await checkSlide(tags.join('\n'))).toEqual([])
 })
+
+it('counts a watch that needs something unmodelled as a wrong result', async () => {
+  writeFile('talk.md', '# Talk\n\n## A\n\nText.\n\n<!-- slide: file a.slide.md -->\n')
+  writeFile(
+    'a.slide.md',
+    `<EtcdWatch :watchers="[{ name: 'A', key: 'a' }]" :writes="['etcdctl --user b:ZQ put a 1']" />`,
+  )
+
+  const { problems } = await compileArticle(join(folder, 'talk.md'), { outDir: join(folder, 'deck'), check: true })
+  expect(problems).toMatchObject([{ code: 'scene-not-modelled', message: expect.not.stringContaining('ZQ') }])
+})

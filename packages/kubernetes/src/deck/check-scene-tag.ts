@@ -17,7 +17,7 @@ import { findUnstrippedManifests } from './check-manifest-props.ts'
 import { describeUnknownName } from './describe-unknown-name.ts'
 import { findFieldLine, getLineAt, listExpressionFields, listYamlFields } from './field-lines.ts'
 import { resolveTagFiles } from './input-files/resolve-tag-files.ts'
-import { listSceneWarnings } from './list-scene-warnings.ts'
+import { classifyFailure, listSceneWarnings } from './list-scene-warnings.ts'
 
 const RE_RELATIVE_PATH = /^\.{1,2}\//
 
@@ -49,7 +49,7 @@ async function checkRequest(
     // The same request as Slidev's plugin makes, so that both share the cache.
     const published = input && JSON.stringify(stripSceneInput(name, JSON.parse(input)))
     const { value: data } = await loadScene({ name, language: language.slice(0, 2), input: published })
-    if ('problem' in data) return [{ code: 'invalid-prop', message: data.problem }]
+    if ('problem' in data) return [classifyFailure(data.problem)]
 
     return listSceneWarnings({
       warnings: [...fileWarnings, ...(data.warnings ?? [])],
@@ -57,12 +57,12 @@ async function checkRequest(
       captions,
     })
   } catch (error) {
-    return [{ code: 'invalid-prop', message: error instanceof Error ? error.message : String(error) }]
+    return [classifyFailure(error instanceof Error ? error.message : String(error))]
   }
 }
 
 async function listProblems(tag: FoundSceneTag, files: ResolvedInput, language?: string): Promise<InputProblem[]> {
-  if (files.problem) return [{ code: 'invalid-prop', message: files.problem }]
+  if (files.problem) return [classifyFailure(files.problem)]
 
   const boundPath = tag.attributes.find(({ isBound, text }) => isBound && RE_RELATIVE_PATH.test(text))
   if (boundPath)

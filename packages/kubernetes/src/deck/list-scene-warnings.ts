@@ -21,6 +21,7 @@ interface PlayedInput {
 
 /** The scripts' warnings about what a real cluster would do differently. The others are about the input itself. */
 const RE_NOT_MODELLED = /(?:not|n't) modelled|scheduled as if/
+const RE_UNSUPPORTED_COMMAND = /" isn't supported|only kubectl is supported/
 /** These fields act inside a container or after a failure, which neither a watch nor a decision shows. */
 const RE_UNSEEN_FIELD =
   /not modelled: \S*\b(?:volumes|lifecycle|\w+Probe|podFailurePolicy|backoffLimitPerIndex|maxFailedIndexes)\b/
@@ -33,6 +34,12 @@ function classifyWarning(message: string): InputProblem {
 
   const isWrong = RE_NOT_MODELLED.test(message) && !RE_NEW_VOLUME.test(message)
   return { code: isWrong ? 'scene-not-modelled' : 'scene-input', message }
+}
+
+/** Classifies the reason why a scene can't be played. */
+export function classifyFailure(message: string): InputProblem {
+  const isUnmodelled = RE_NOT_MODELLED.test(message) || RE_UNSUPPORTED_COMMAND.test(message)
+  return { code: isUnmodelled ? 'scene-not-modelled' : 'invalid-prop', message }
 }
 
 function listLongCaptions(captions: unknown): string[] {

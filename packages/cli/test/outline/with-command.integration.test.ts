@@ -137,7 +137,7 @@ it("plays the prompt's animations, and sends back their errors and captions", ()
   expect(files['prompt-1']).toMatch(/- Slide \d+, "kubectl delete pod gone": scene: /)
   expect(files['prompt-2']!.match(/^"It runs"\n- \S/gm)).toHaveLength(3)
   expect(stderr).toContain('Round 3 of 3: 0 problems')
-  expect(files['prompt-2']).toContain('- Pod api is Pending. It requests 1 CPU and has no node.\n')
+  expect(files['prompt-2']).toContain('- Pod api is Pending. It requests 1\u00A0CPU and has no node.\n')
 })
 
 describe('revising an outline', () => {

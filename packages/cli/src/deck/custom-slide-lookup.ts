@@ -8,9 +8,11 @@ import { basename, dirname, extname, join, relative, sep } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { hashContent } from '#base/cache'
 import { ArticleError, decodeArticle } from '#compiler'
+import { RE_CROP } from '#compiler/photos'
 import { decodeIncludedText, decodeUrl } from '#compiler/utils'
 import { readLatin1, stripDataUrl, stripMediaMetadata } from '#formats/images'
 import { createImportStub } from './create-stubs.ts'
+import { cropSlideImage } from './crop-slide-image.ts'
 import { findSlideCode } from './find-slide-code.ts'
 import { createTextLookup } from './include-lookup.ts'
 import { createSiteResolver } from './resolve-site-generator-paths.ts'
@@ -37,7 +39,11 @@ const HIDDEN_SLIDE = '---\nhide: true\n---\n'
 
 const RE_IMAGE = /\.(?:png|jpe?g|gif|svg|webp|avif)$/i
 const RE_MODULE = /\.(?:vue|m?[jt]s|json)$/
-const RE_MEDIA = /\.(?:png|jpe?g|gif|svg|webp|avif|mp4|m4v|mov|webm|ogv|mp3|m4a|ogg|wav|pdf|vtt)$/i
+/** Captures the path and the fragment. */
+const RE_MEDIA =
+  /^(.*?\.(?:png|jpe?g|gif|svg|webp|avif|mp4|m4v|mov|webm|ogv|mp3|m4a|ogg|wav|pdf|vtt))(?:\?[^#]*)?(#.*)?$/i
+/** Takes the place of an image whose crop can't be applied. */
+const EMPTY_URL = 'data:,'
 const RE_PDF_AUTHOR = /\/Author\s*(?:\([^)]|<(?!FEFF>)\w)|<dc:creator>\s*<rdf:Seq>\s*<rdf:li>[^<]/
 /**
  * Slidev puts front matter values such as `image:` into a style unchanged, so they need a URL that works from every
@@ -63,6 +69,8 @@ export function createSlideLookup(article: string, deck: string): CustomSlides {
   const roots = new Set<string>()
   const warnings = new Set<string>()
   const snippets = new Map<string, PublishedFile>()
+  /** By URL. */
+  const cropProblems = new Map<string, string>()
   /** By path. */
   const loaded = new Map<string, { written: string; embedded: string }>()
   let stripProps: TagHooks['stripProps'] | undefined
@@ -70,9 +78,13 @@ export function createSlideLookup(article: string, deck: string): CustomSlides {
     const text = loaded.get(path)?.embedded ?? written
     return stripProps?.(text, relative('.', path)) ?? text
   }
+  const addBytes = (bytes: Uint8Array, extension: string, folder: string): string => {
+    const name = `${createHash('sha256').update(bytes).digest('hex').slice(0, 8)}${extension}`
+    files.set(join(dirname(deck), folder, name), bytes)
+    return name
+  }
   const addFile = (path: string, folder = 'own', isCode = false): string => {
     const bytes = isCode ? readFileSync(path) : stripMediaMetadata(readFileSync(path))
-    const name = `${createHash('sha256').update(bytes).digest('hex').slice(0, 8)}${extname(path).toLowerCase()}`
     if (namesPdfAuthor(bytes))
       warnings.add(
         `${relative('.', path)}: this PDF is published with its author's name. Clear its document properties`,
@@ -85,8 +97,19 @@ export function createSlideLookup(article: string, deck: string): CustomSlides {
         kind: 'code snippet',
       })
     dependencies.add(path)
-    files.set(join(dirname(deck), folder, name), bytes)
-    return name
+    return addBytes(bytes, extname(path).toLowerCase(), folder)
+  }
+  /** Returns undefined if the crop can't be applied. */
+  const addCrop = (url: string, image: string | undefined, slideFile: string, folder: string): string | undefined => {
+    if (image) dependencies.add(image)
+    const crop =
+      image || url.startsWith('data:')
+        ? cropSlideImage(url, slideFile)
+        : { problem: "can't be cropped, because it isn't in the project. Save it next to the slide, or fix the path" }
+    if ('bytes' in crop) return addBytes(crop.bytes, crop.extension, folder)
+
+    cropProblems.set(url, crop.problem)
+    return undefined
   }
   const addImportStub = (module: string): string => {
     const folder = join(dirname(deck), 'own')
@@ -107,6 +130,26 @@ export function createSlideLookup(article: string, deck: string): CustomSlides {
     const ownPrefix = segments.length > 1 ? '../' : './'
     const slideFiles = createSiteResolver(path)
 
+    /** Returns the URL of the copy. */
+    const copyMedia = (url: string, isFrontmatter: boolean): string => {
+      const isData = url.startsWith('data:')
+      const isCrop = RE_CROP.test(url)
+      if (isData && !isCrop) return stripDataUrl(url)
+
+      const [, file, fragment = ''] = RE_MEDIA.exec(url) ?? []
+      const found = file && slideFiles.findInProject(decodeUrl(file))
+      const prefix = isFrontmatter ? '/own/' : ownPrefix
+      const target = isFrontmatter ? 'public/own' : 'own'
+      // Vite would turn a small file into a data URL, which <use> rejects.
+      const suffix = fragment && !isFrontmatter && /\.svg$/i.test(file!) ? `?no-inline${fragment}` : fragment
+      if (!isCrop) return found ? `${prefix}${addFile(found, target)}${suffix}` : url
+
+      // A sentence in brackets or quotes may mention a crop.
+      if (!found && !isData && (!file || file.includes(' '))) return url
+      const name = addCrop(url, found, path, target)
+      return name ? prefix + name : EMPTY_URL
+    }
+
     const copy = removePrivateContent(text, slides, slideCode).replace(
       RE_FILE_REFERENCE,
       (
@@ -119,9 +162,10 @@ export function createSlideLookup(article: string, deck: string): CustomSlides {
         before?: string,
         media?: string,
       ) => {
-        if (media?.startsWith('data:')) return `${before}${stripDataUrl(media)}`
-        if (media && !RE_MEDIA.test(media)) return all
-        const found = slideFiles.findInProject(decodeUrl(snippet ?? module ?? media ?? ''))
+        if (media) return `${before}${copyMedia(media, RE_KEY.test(before!))}`
+        if (module && RE_CROP.test(module)) return `${script}${copyMedia(module, false)}`
+
+        const found = slideFiles.findInProject(decodeUrl(snippet ?? module ?? ''))
         if (!found) return all
         if (module && RE_IMAGE.test(module)) return `${script}${ownPrefix}${addFile(found)}`
         // Vite publishes an imported file too.
@@ -132,9 +176,7 @@ export function createSlideLookup(article: string, deck: string): CustomSlides {
         }
         if (module && RE_MODULE.test(module)) return `${script}${ownPrefix}${addImportStub(found)}`
         if (module) return `${script}${relative(join(dirname(deck), ...segments), found).replaceAll(sep, '/')}`
-        return before && RE_KEY.test(before)
-          ? `${before}/own/${addFile(found, 'public/own')}`
-          : `${code ?? before}${ownPrefix}${addFile(found, 'own', snippet !== undefined)}`
+        return `${code}${ownPrefix}${addFile(found, 'own', true)}`
       },
     )
     const name = toSafeFileName(basename(path))
@@ -178,14 +220,20 @@ export function createSlideLookup(article: string, deck: string): CustomSlides {
     }
 
     snippets.clear()
+    cropProblems.clear()
     const copy = copySlides(path, text)
     const visible = slides.flatMap(({ frontmatter, title }, i) =>
       frontmatter.hide || frontmatter.disabled ? [] : [{ src: `${copy}#${i + 1}`, title }],
     )
+    const shown = blankHiddenSlides(text, slides)
     const own: PublishedFile = {
       file: relative('.', path),
-      text: blankHiddenSlides(text, slides),
+      text: shown,
       kind: 'custom slide',
+      cropFailures: [...cropProblems].map(([url, problem]) => ({
+        line: shown.slice(0, shown.indexOf(url)).split('\n').length,
+        message: `this image ${problem}`,
+      })),
     }
     return { slides: visible, files: [own, ...snippets.values()] }
   }

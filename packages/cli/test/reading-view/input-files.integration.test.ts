@@ -47,13 +47,13 @@ function enterProject(files: Record<string, string>): string {
   return folder
 }
 
-async function compileDeck(article = 'talk.md') {
-  const deck = await compileArticle(article, { outDir: 'deck' })
+async function compileDeck(article = 'talk.md', options: { allowLeaks?: boolean } = {}) {
+  const deck = await compileArticle(article, { outDir: 'deck', ...options })
   return { ...deck, files: Object.values(readProject('deck')).join('\n') }
 }
 
-async function compileOutputs(article?: string) {
-  const deck = await compileDeck(article)
+async function compileOutputs(article?: string, options?: { allowLeaks?: boolean }) {
+  const deck = await compileDeck(article, options)
   const { reading, context } = await prepareDeckReading(deck, { links: {} })
   const pages = [renderReadingPage(reading, context), renderHandout(reading, context, 'a4')]
   const figures = reading.passages.flatMap(({ id, continues }) => (context.pictures.has(id) ? (continues ?? id) : []))
@@ -209,8 +209,6 @@ it.each([
   `<!--\n\n${TAG}\n\n-->\n\n# Shown`,
   `~~~vue\n${TAG}\n~~~`,
   `Write \`${TAG}\`.`,
-  `<!-- slide: hide start -->\n\n# One\n\n---\n\n${TAG}\n\n---\n\n<!-- slide: hide end -->\n\n# Three`,
-  `<!-- slide: hide -->\n\n${TAG}`,
   TAG.replace(' ', ' v-if="false" '),
   `<div v-if="true" />\n<div v-else>\n\n${TAG}\n\n</div>`,
   `<div v-show="false">\n<v-click>\n${TAG}\n</v-click>\n</div>`,
@@ -223,6 +221,18 @@ it.each([
   enterProject({ 'talk.md': createArticle(`Text.\n\n${INCLUDE}`), 'a.slide.md': slide })
   const { figures, pages } = await compileOutputs()
 
+  expect(figures).toEqual([])
+  expect(pages.join('\n')).not.toContain('zebra')
+})
+
+it.each([
+  `<!-- slide: hide start -->\n\n# One\n\n---\n\n${TAG}\n\n---\n\n<!-- slide: hide end -->\n\n# Three`,
+  `<!-- slide: hide -->\n\n${TAG}`,
+])('refuses the slide %j, and has no figure for it with --allow-leaks', async slide => {
+  enterProject({ 'talk.md': createArticle(`Text.\n\n${INCLUDE}`), 'a.slide.md': slide })
+  await expect(compileDeck()).rejects.toThrow(/a\.slide\.md:1: .*hides nothing in a custom slide/)
+
+  const { figures, pages } = await compileOutputs('talk.md', { allowLeaks: true })
   expect(figures).toEqual([])
   expect(pages.join('\n')).not.toContain('zebra')
 })

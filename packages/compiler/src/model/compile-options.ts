@@ -13,6 +13,8 @@ export interface PublishedFile {
   kind: PublishedFileKind
   /** Of a code snippet, from the article's folder. */
   path?: string
+  /** Of a custom slide: the images that its copy lacks, because their crop can't be applied. */
+  cropFailures?: { line: number; message: string }[]
 }
 
 /** Loads hand-written slides. Returns their paths relative to the deck, or a problem with the file. */

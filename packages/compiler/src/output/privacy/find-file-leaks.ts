@@ -50,10 +50,11 @@ export function findFileLeaks(text: string, kind: PublishedFileKind): Leak[] {
   ]
   if (kind !== 'custom slide') return leaks
 
-  const others = findSlideMarkers(text, [...code.blocks, ...code.inline])
-    .map(offset => createLeak(offset, `this marker hides nothing in a ${kind}. ${FIXES[kind]}`))
-    .filter(({ line }) => !leaks.some(leak => leak.line === line))
-  return [...leaks, ...others]
+  for (const offset of findSlideMarkers(text, code)) {
+    const leak = createLeak(offset, `this marker hides nothing in a ${kind}. ${FIXES[kind]}`)
+    if (!leaks.some(({ line }) => line === leak.line)) leaks.push(leak)
+  }
+  return leaks
 }
 
 /** Empties the lines of a custom slide that `slide: public` covers, so that no check reports them. */

@@ -49,7 +49,9 @@ export function reportExposedContent(article: Article, options: ExposureOptions)
   reportIgnoredHide(blocks, article)
   reportPrivateLookingText(blocks, article, options)
 
-  for (const { file, path = file, text: written, kind } of files) {
+  for (const { file, path = file, text: written, kind, cropFailures = [] } of files) {
+    for (const { line, message } of cropFailures) report.warn(line, message, 'image-not-cropped', file)
+
     const text = blankAcceptedLines(written, kind)
     for (const { line, message } of findFileLeaks(text, kind)) report.warn(line, message, 'not-hidden', file)
 

@@ -11,7 +11,7 @@ const RE_BRACES = /\{.*\}/
 const RE_CLASS_NAME = /^[\w-]*/
 
 /** `::: {.content-hidden}` … `:::` */
-export function findHiddenDivs(text: string): HiddenSpan[] {
+function findHiddenDivs(text: string): HiddenSpan[] {
   const spans: HiddenSpan[] = []
   const open: { start: number; isHidden: boolean }[] = []
 
@@ -51,7 +51,7 @@ const CLOSING_BRACKET = String.raw`\](?:(?:${LINK_TARGET})?${ATTRIBUTES})?`
 const RE_BRACKET = new RegExp(`${ESCAPED_CHARACTER}|${OPENING_BRACKET}|${CLOSING_BRACKET}`, 'g')
 
 /** `[text]{.hidden}` and `![alt](image.png){.hidden}` */
-export function findHiddenBrackets(text: string): HiddenSpan[] {
+function findHiddenBrackets(text: string): HiddenSpan[] {
   const spans: HiddenSpan[] = []
   const open: number[] = []
 
@@ -73,7 +73,7 @@ const EMPHASIS = `(?<emphasis>${OPENING_DELIMITER}${PARAGRAPH_TEXT}${CLOSING_DEL
 const RE_EMPHASIS_ATTRIBUTES = new RegExp(String.raw`\{:(?<=${EMPHASIS}\{:)(?<attributes>[^{}\n]*)\}`, 'g')
 
 /** kramdown's `**text**{: .hidden}` */
-export function findHiddenEmphasis(text: string): HiddenSpan[] {
+function findHiddenEmphasis(text: string): HiddenSpan[] {
   const spans: HiddenSpan[] = []
 
   for (const { 0: list, index, groups = {} } of text.matchAll(RE_EMPHASIS_ATTRIBUTES)) {
@@ -86,7 +86,7 @@ export function findHiddenEmphasis(text: string): HiddenSpan[] {
 const RE_HEADING_ATTRIBUTES = new RegExp(String.raw`^#{1,6}[ \t].*[ \t](${ATTRIBUTES})[ \t]*$`, 'gm')
 
 /** Turns `## Title {visibility="hidden"}` into a `slide: hide` directive, which hides the whole section. */
-export function findHiddenHeadings(text: string): HiddenSpan[] {
+function findHiddenHeadings(text: string): HiddenSpan[] {
   const spans: HiddenSpan[] = []
 
   for (const { 0: line, 1: braces = '', 2: attributes = '', index } of text.matchAll(RE_HEADING_ATTRIBUTES)) {
@@ -102,7 +102,7 @@ const RE_BLOCK = /(?:^[ \t]*[^\s#].*(?:\n|$))+/gm
 const RE_ATTRIBUTE_LINE = /^[ \t>]*\{:([^{}\n]*)\}[ \t]*$/m
 
 /** A kramdown block with `{: .hidden}` on the line above or below it. */
-export function findKramdownBlocks(text: string): HiddenSpan[] {
+function findKramdownBlocks(text: string): HiddenSpan[] {
   const spans: HiddenSpan[] = []
 
   for (const { 0: block, index } of text.matchAll(RE_BLOCK)) {
@@ -129,7 +129,7 @@ const RE_SUBSTITUTION_ARROW = /~>/
 const RE_SUBSTITUTION_END = /~~\}/
 
 /** Finds the old text and the markers of CriticMarkup substitutions: `{~~old~>new~~}`. */
-export function findSubstitutions(text: string): HiddenSpan[] {
+function findSubstitutions(text: string): HiddenSpan[] {
   const findArrow = createSearch(text, RE_SUBSTITUTION_ARROW)
   const findEnd = createSearch(text, RE_SUBSTITUTION_END)
 
@@ -144,3 +144,12 @@ export function findSubstitutions(text: string): HiddenSpan[] {
     return [{ start, end: hasArrow ? arrow.end : contentStart }, closing]
   })
 }
+
+export const MARKDOWN_FINDERS = [
+  findSubstitutions,
+  findHiddenDivs,
+  findHiddenBrackets,
+  findHiddenEmphasis,
+  findHiddenHeadings,
+  findKramdownBlocks,
+]

@@ -12,29 +12,13 @@ import { MASK, maskSpans, mergeSpans, RE_LINE_CONTENT, readSpan } from '../scann
 import { findSplitComments, RE_PIPE } from '../scanner/table-comments.ts'
 import { checkComments, checkUnclosedSpans } from './check-comments.ts'
 import { addWarnings } from './context.ts'
-import {
-  findHiddenBrackets,
-  findHiddenDivs,
-  findHiddenEmphasis,
-  findHiddenFences,
-  findHiddenHeadings,
-  findKramdownBlocks,
-  findSubstitutions,
-} from './hidden-blocks.ts'
+import { findHiddenFences, MARKDOWN_FINDERS } from './hidden-blocks.ts'
 import { findHiddenElements } from './hidden-elements.ts'
 import { createHiddenLineTest } from './hidden-ranges.ts'
 import { findNearMisses } from './near-misses.ts'
 import { removeSpans } from './remove-spans.ts'
 
-const FINDERS = [
-  findSubstitutions,
-  findHiddenElements,
-  findHiddenDivs,
-  findHiddenBrackets,
-  findHiddenEmphasis,
-  findHiddenHeadings,
-  findKramdownBlocks,
-]
+const FINDERS = [findHiddenElements, ...MARKDOWN_FINDERS]
 
 interface FoundSpans {
   spans: HiddenSpan[]

@@ -144,7 +144,6 @@ it('reads the files of an outline and of the article that it cites', async () =>
 it.each([
   [TAG, `${SECRET}${createPod('a')}      resources: { requests: { cpu: lots } }\n`, 15],
   [createWatchTag(WATCH), `${SECRET}${createPod('a')}      imagee: nginx\n`, 15],
-  [createWatchTag(WATCH), SECRET.replace('stringData: { password: CANARY', 'data: { password: "CANARY !"'), 5],
   [createWatchTag(WATCH), SECRET.replace('password: CANARY', 'password: "CANARY'), 5],
 ])('reports a mistake with its line in the file, and without a Secret’s value (%#)', async (tag, text, line) => {
   enterProject({ 'talk.md': createArticle(`Text.\n\n${INCLUDE}`), 'a.slide.md': tag, 'pod.yaml': text })
@@ -153,6 +152,19 @@ it.each([
   expect(warnings).toEqual([expect.stringMatching(new RegExp(`^a.slide.md:\\d+: .* ./pod.yaml:${line}: `))])
   expect(warnings[0] + files).not.toMatch(RE_CANARY)
   expect(figures).toEqual([])
+})
+
+it('stops at a value that the simulator refuses, and never quotes it', async () => {
+  const text = SECRET.replace('stringData: { password: CANARY', 'data: { password: "CANARY !"')
+  enterProject({
+    'talk.md': createArticle(`Text.\n\n${INCLUDE}`),
+    'a.slide.md': createWatchTag(WATCH),
+    'pod.yaml': text,
+  })
+  const message = await compileDeck().catch((error: Error) => error.message)
+
+  expect(message).toMatch(/^a.slide.md:\d+: error: .* .\/pod.yaml:5: /)
+  expect(message).not.toMatch(RE_CANARY)
 })
 
 it('reports a colon before a path', async () => {

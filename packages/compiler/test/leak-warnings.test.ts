@@ -38,6 +38,7 @@ const LEAKS = [
   'Note: tell them about the eggs.',
   'Speakers note: ask the class.',
   'Speaker note - remind Tom.',
+  'Eggs. &#x25;% Check this &#x25;%',
   '## Exam :noexport:\n\nText.',
   '<!-- hdie -->',
   '<!-- Slide hdie -->',

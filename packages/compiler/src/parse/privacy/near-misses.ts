@@ -57,6 +57,8 @@ const RE_LATEX_SOLUTION = /^[ \t>]*\\begin\{solution(?:or\w+|box)?\}|\\ifprintan
 /** `Speakers note:`, or a dash in place of the colon. */
 const RE_MISTYPED_NOTE =
   /^[ \t>*_]*(?:speaker|presenter)(?:s['’]? notes?[*_]* ?:|(?:['’]?s['’]?)? notes?[*_]* [-–—] )/gim
+/** `%% text %%`, as the importers escape it. After a word or a number, it may be an operator. */
+const RE_IMPORTED_COMMENT = /(?<=^|[.!?] )&#x25;% [^\n]{1,500} &#x25;%/gm
 const RE_ORG_TAG = /^#+ .*:noexport:/gim
 const RE_ASCIIDOC_COMMENT = /^\/{4}\n(?:.*\n){1,200}?\/{4}$/gm
 const OTHER_FORMAT = 'this marker works only in a file of its own format, so its text is public. Use <!-- … -->'
@@ -73,6 +75,7 @@ const MARKUP: [pattern: RegExp, message: string][] = [
     'this callout hides nothing, so its text is public. To make it speaker notes, start it with "Speaker notes:"',
   ],
   [RE_MISTYPED_NOTE, 'this note is public. To make it speaker notes, start it with "Speaker notes:"'],
+  [RE_IMPORTED_COMMENT, '%% hides nothing in an imported document. Make the text a comment, or format it as hidden'],
   [RE_ORG_TAG, OTHER_FORMAT],
   [RE_ASCIIDOC_COMMENT, OTHER_FORMAT],
   [RE_LATEX_SOLUTION, 'this LaTeX solution is public. To hide it, use \\begin{comment} … \\end{comment}'],

@@ -66,7 +66,8 @@ export async function joinDecks(articles: string[], folder: string): Promise<{ t
   const refused: string[] = []
   for (const article of articles) {
     try {
-      const { entry } = await compileArticle(article, { outDir: folder })
+      // Some have ambiguous markers on purpose.
+      const { entry } = await compileArticle(article, { outDir: folder, allowLeaks: true })
       texts.push(await readFile(entry, 'utf8'))
       await rm(entry)
     } catch (error) {

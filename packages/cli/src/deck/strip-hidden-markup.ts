@@ -10,7 +10,7 @@ const RE_NOT_MARKUP = new RegExp(
   'gim',
 )
 
-const RE_OPENING_TAG = /^<([\w.-]+)((?:"[^"]*"|'[^']*'|[^"'<>])*)>/
+const RE_OPENING_TAG = /^<([\w.-]+)(?![\w.-])((?:"[^"]*"|'[^']*'|[^"'<>])*)>/
 const RE_ATTRIBUTE = /\s+([^\s=/]+)(?:\s*=\s*(?:"[^"]*"|'[^']*'|\S*[^\s/]))?/g
 /** A hidden element can still take up space, count as a click, or open a file dialog. */
 const RE_KEPT_ATTRIBUTE = /^(?:[:@#]|v-|(?:class|style|hidden|(?:data-)?visibility|width|height|type|accept)$)/i

@@ -79,6 +79,9 @@ export async function findAlteredLiterals(url: string): Promise<string[]> {
     const original = file.endsWith('.vue') ? (/<script setup[^>]*>([\s\S]*?)<\/script>/.exec(code)?.[1] ?? '') : code
     // A server that is busy for longer than its keep-alive timeout resets a reused connection.
     const response = await fetch(`${url}${file}`, { headers: { accept: '*/*', connection: 'close' } })
+    // Of the talk's files, it serves only those that a slide has imported.
+    if (response.status === 403 && file.startsWith('talk/')) continue
+
     const served = new Set(collectLiterals('served.js', await response.text()))
     differences.push(
       ...collectLiterals('own.ts', original)

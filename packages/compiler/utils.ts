@@ -1,5 +1,5 @@
 export { isLeak, isWrongResult } from './src/model/blocking-codes.ts'
-export { decodeUrl } from './src/model/decode-url.ts'
+export { decodePath, decodeUrl } from './src/model/decode-url.ts'
 export { ArticleError, formatDiagnostic } from './src/model/diagnostics.ts'
 export { isLocalPath } from './src/model/local-path.ts'
 export { getPlayerSize, isMediaFile } from './src/model/media.ts'

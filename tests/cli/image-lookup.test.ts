@@ -112,3 +112,70 @@ describe('a .mov', () => {
     expect(findInEditor(clip)).toMatchObject({ [isShown ? 'warning' : 'problem']: expect.stringMatching(message) })
   })
 })
+
+describe('a relative path with backslashes', () => {
+  const paths = [
+    'posts/figures/net.svg',
+    'posts/figures/_net.svg',
+    'posts/figures/_old/net.svg',
+    'posts/figures/my_pond.svg',
+    'posts/figures/(old)/net.svg',
+    'posts/my figures/net.svg',
+    'posts/my_net.svg',
+    'img/net.svg',
+  ]
+  const createSvg = (path: string) =>
+    Buffer.from(`<svg xmlns="http://www.w3.org/2000/svg" width="${801 + paths.indexOf(path)}" height="400"/>`)
+  for (const path of paths) addFile(join(project, path), createSvg(path))
+
+  it.each([
+    [String.raw`![](figures\net.svg)`, 'posts/figures/net.svg'],
+    [String.raw`![](.\figures\net.svg "A net")`, 'posts/figures/net.svg'],
+    [String.raw`![](figures\\net.svg)`, 'posts/figures/net.svg'],
+    ['![](figures%5Cnet.svg)', 'posts/figures/net.svg'],
+    [String.raw`![](figures\_net.svg)`, 'posts/figures/_net.svg'],
+    [String.raw`![](figures\_old\net.svg)`, 'posts/figures/_old/net.svg'],
+    [String.raw`![](<figures\(old)\net.svg>)`, 'posts/figures/(old)/net.svg'],
+    [String.raw`![](<my figures\net.svg>)`, 'posts/my figures/net.svg'],
+    [String.raw`![](..\img\net.svg)`, 'img/net.svg'],
+    [String.raw`![](.\..\img\net.svg)`, 'img/net.svg'],
+    [String.raw`![](\img\net.svg)`, 'img/net.svg'],
+    [String.raw`> [![A [big] net](figures\_old\net.svg)](https://example.com)`, 'posts/figures/_old/net.svg'],
+    [String.raw`<div>See</div>${'\n\n'}![](figures\_net.svg) <b>here</b>`, 'posts/figures/_net.svg'],
+    [String.raw`![][net]${'\n\n'}[net]: figures\_old\net.svg "A net"`, 'posts/figures/_old/net.svg'],
+    [String.raw`![net]${'\n\n'}[net]: figures\_net.svg`, 'posts/figures/_net.svg'],
+    [String.raw`<img src="figures\_old\net.svg">`, 'posts/figures/_old/net.svg'],
+    [String.raw`![](my\_net.svg)`, 'posts/my_net.svg'],
+    [String.raw`![](figures\my\_pond.svg)`, 'posts/figures/my_pond.svg'],
+  ])('shows the image of %j, in the CLI and in the editor', (image, path) => {
+    const { warnings, files } = publish(image)
+    expect(warnings).toEqual([])
+    expect(files.map(bytes => Buffer.from(bytes))).toEqual([createSvg(path)])
+
+    const found = {}
+    const opened = new InputFiles(paths.map(name => ({ path: name, bytes: createSvg(name) })))
+    compile(`## A pond\n\n${image}\n`, { file: 'a.md', findImage: opened.createImageLookup(found, 'missing') })
+    expect(Object.values(found)).toContain(path)
+  })
+
+  it('is found in a ZIP file whose names have them too', () => {
+    const opened = new InputFiles([{ path: String.raw`figures\net.svg`, bytes: createSvg('img/net.svg') }])
+    expect(opened.createImageLookup({}, 'missing')(String.raw`figures\net.svg`)).toHaveProperty('url')
+  })
+
+  it.each([String.raw`..\other\été.svg`, String.raw`.private\été.svg`, String.raw`linked\été.svg`])(
+    'reads nothing outside the repository or in a hidden folder: %s',
+    url => {
+      const repository = join(folder, 'repository')
+      addFile(join(repository, '.git/HEAD'), '')
+      addFile(join(repository, '.private/été.svg'), createSvg('img/net.svg'))
+      rmSync(join(repository, 'linked'), { force: true })
+      symlinkSync(join(folder, 'other'), join(repository, 'linked'), 'junction')
+
+      const { find, files } = createImageLookup(join(repository, 'a.md'), join(repository, 'slides.md'))
+      const { warnings } = compile(`## A pond\n\n![](${url})\n`, { file: 'a.md', findImage: find })
+      expect(warnings.map(({ code }) => code)).toEqual(['image-not-loaded'])
+      expect(files.size).toBe(0)
+    },
+  )
+})

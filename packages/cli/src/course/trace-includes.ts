@@ -1,6 +1,6 @@
 import type { CourseFile } from './course-file.ts'
 import { dirname, isAbsolute, relative, resolve } from 'node:path'
-import { decodeUrl } from '#compiler/utils'
+import { decodePath } from '#compiler/utils'
 import { createSiteResolver } from '../deck/resolve-site-generator-paths.ts'
 import { resolveRealPath } from '../safe-write/real-path.ts'
 import { readCourseFile } from './course-file.ts'
@@ -28,7 +28,7 @@ export async function traceIncludes(documents: readonly CourseFile[]): Promise<T
     const seen = new Set([owner])
     const pending = owner.namedFiles.map(named => ({ ...named, parent: owner }))
     for (const { address, line, parent } of pending) {
-      const written = decodeUrl(address).replaceAll('\\', '/')
+      const written = decodePath(address)
       // Podium resolves a nested include from the article, and other tools from the file that has it.
       const urls = new Set([address, written, relative(folder, resolve(dirname(parent.path), written))])
       for (const url of urls) {

@@ -3,12 +3,9 @@ import { existsSync, realpathSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { basename, isAbsolute, join } from 'node:path'
 
-/** Converts a `file:` URL and a path of any system to a path with slashes. Returns undefined for a relative one. */
+/** Converts a `file:` URL or a path of any system, written with slashes, to a path. Returns undefined for a relative one. */
 export function parseAbsolutePath(url: string): string | undefined {
-  const path = url
-    .replaceAll('\\', '/')
-    .replace(/^file:(?:\/\/(?:localhost)?(?=\/|[a-z]:))?/i, '')
-    .replace(/^\/(?=[a-z]:\/)/i, '')
+  const path = url.replace(/^file:(?:\/\/(?:localhost)?(?=\/|[a-z]:))?/i, '').replace(/^\/(?=[a-z]:\/)/i, '')
 
   if (path.startsWith('~/')) return join(homedir(), path.slice(2))
   return /^(?:[a-z]:)?\//i.test(path) ? path : undefined

@@ -10,7 +10,7 @@ import { attachDrawingLeaks } from '#compiler'
 import { RE_CROP } from '#compiler/photos'
 import {
   decodeIncludedText,
-  decodeUrl,
+  decodePath,
   getPlayerSize,
   getSvgSize,
   isLocalPath,
@@ -208,7 +208,7 @@ export function createImageLookup(
     if (/^[a-z][a-z0-9+.-]*:/i.test(url) && !RE_DISK_PREFIX.test(url))
       return { problem: 'has an unsupported URL. Save the file next to the article' }
 
-    const requestedPath = decodeUrl(url.split(/[?#]/)[0]!)
+    const requestedPath = decodePath(url.split(/[?#]/)[0]!)
     const found = lookupFile(requestedPath, url)
     return 'url' in found ? found : (lookupGraphics(requestedPath, url) ?? found)
   }

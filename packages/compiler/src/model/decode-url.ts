@@ -6,3 +6,8 @@ export function decodeUrl(url: string): string {
     return url
   }
 }
+
+/** Decodes the path of a file, with slashes where an author on Windows wrote backslashes. */
+export function decodePath(url: string): string {
+  return decodeUrl(url).replaceAll('\\', '/')
+}

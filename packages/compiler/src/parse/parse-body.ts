@@ -34,6 +34,7 @@ import { markSolutions, markTableCaptions } from './tree-passes/mark-blocks.ts'
 import { markLessonDivs } from './tree-passes/mark-lesson-divs.ts'
 import { markSummaries } from './tree-passes/mark-summaries.ts'
 import { markTocHeadings } from './tree-passes/mark-toc-headings.ts'
+import { readWindowsPaths } from './tree-passes/read-windows-paths.ts'
 import { removeLinePlaceholders } from './tree-passes/remove-line-placeholders.ts'
 import { unwrapBlockTables } from './tree-passes/unwrap-block-tables.ts'
 
@@ -60,6 +61,7 @@ const TREE_PASSES: TreePass[] = [
   stripCodeAnnotations,
   removeLinePlaceholders,
   attachImageOptions,
+  readWindowsPaths,
   removePrivateFootnotes,
   markTocHeadings,
   // Included blocks have been through every pass. Only those below see them again, beside their new neighbours.

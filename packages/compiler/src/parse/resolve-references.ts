@@ -37,9 +37,10 @@ function inlineReference(node: LinkReference | ImageReference, definition: Defin
   if (!definition) return node.type === 'linkReference' ? node.children : createText(node.alt ?? '')
 
   const target = { url: definition.url, title: definition.title, position: node.position }
-  return node.type === 'linkReference'
-    ? { type: 'link', ...target, children: node.children }
-    : { type: 'image', ...target, alt: node.alt, data: node.data }
+  if (node.type === 'linkReference') return { type: 'link', ...target, children: node.children }
+
+  const options = [...(node.data?.options ?? []), ...(definition.data?.options ?? [])]
+  return { type: 'image', ...target, alt: node.alt, data: options.length > 0 ? { ...node.data, options } : node.data }
 }
 
 /** Resolves the blocks one by one, which fills `numbers`, and puts their footnotes after them. */

@@ -10,7 +10,15 @@ import { attachDrawingLeaks } from '#compiler'
 import { isFontFile } from '#compiler/branding'
 import { findFontFamily } from '#compiler/measure'
 import { RE_CROP } from '#compiler/photos'
-import { decodeIncludedText, decodeUrl, getPlayerSize, getSvgSize, isMediaFile, isRemoteUrl } from '#compiler/utils'
+import {
+  decodeIncludedText,
+  decodePath,
+  decodeUrl,
+  getPlayerSize,
+  getSvgSize,
+  isMediaFile,
+  isRemoteUrl,
+} from '#compiler/utils'
 import { isDrawingFile, resolveDrawing } from '#diagrams/drawings'
 import { listCopyPaths } from '#formats/downloads'
 import {
@@ -47,15 +55,16 @@ export class InputFiles {
   }
 
   /** Resolves a URL to the file at that path, or else to the shortest path with the same ending. */
-  #resolvePath(url: string): string | undefined {
-    const names = decodeUrl(url.split(/[?#]/)[0]!)
+  #resolvePath(url: string, decode = decodeUrl): string | undefined {
+    const names = decode(url.split(/[?#]/)[0]!)
       .replace(/^[a-z]+:\/\/[^/]+/i, '')
       .split('/')
     const parts = names.filter(part => part && part !== '.' && part !== '..')
     for (const from of parts.keys()) {
       const end = parts.slice(from).join('/')
       const [nearest] = [...this.#bytes.keys()]
-        .filter(path => path === end || path.endsWith(`/${end}`))
+        // ZIP files from Windows PowerShell have backslashes too.
+        .filter(path => path === end || `/${path.replaceAll('\\', '/')}`.endsWith(`/${end}`))
         .sort((one, other) => one.length - other.length)
       if (nearest) return nearest
     }
@@ -64,7 +73,7 @@ export class InputFiles {
 
   #resolveImagePath(url: string): string | undefined {
     const candidates = isRemoteUrl(url) ? listCopyPaths(url) : [url]
-    return candidates.map(candidate => this.#resolvePath(candidate)).find(Boolean)
+    return candidates.map(candidate => this.#resolvePath(candidate, decodePath)).find(Boolean)
   }
 
   /** Loads fontkit, but only if there is a font file. */

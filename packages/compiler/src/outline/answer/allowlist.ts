@@ -1,5 +1,5 @@
 import type { CitedArticle } from '../cited-article.ts'
-import { decodeUrl } from '../../model/decode-url.ts'
+import { decodePath } from '../../model/decode-url.ts'
 import { findNodes } from '../../model/tree.ts'
 import { RE_CROP } from '../../transform/images/parse-region.ts'
 
@@ -21,7 +21,7 @@ export function listAutolinks(text: string): string[] {
 }
 
 function normalizeImagePath(url: string): string {
-  return decodeUrl(url).replace(/^\.\/(?!\/)/, '')
+  return decodePath(url).replace(/^\.\/(?!\/)/, '')
 }
 
 /** Letter case counts, because it leads elsewhere on a URL shortener. */

@@ -1,6 +1,6 @@
 /** A lookup publishes its file, so a drawing's `href` never reaches one. It only selects among the article's paths. */
 import type { FoundImage, ImageLookup, PhotoLookup } from '../../model/image-lookup.ts'
-import { decodeUrl } from '../../model/decode-url.ts'
+import { decodePath } from '../../model/decode-url.ts'
 import { isRemoteUrl } from '../../model/remote-url.ts'
 import { RE_CROP } from './parse-region.ts'
 
@@ -12,7 +12,7 @@ function normalizePath(url: string): string {
   const path = url.split(isRemoteUrl(url) ? '#' : /[?#]/)[0]!
   const names: string[] = []
 
-  for (const name of decodeUrl(path).normalize().split('/')) {
+  for (const name of decodePath(path).normalize().split('/')) {
     if (name === '..' && names.length > 0 && names.at(-1) !== '..') names.pop()
     else if (name !== '.') names.push(name)
   }

@@ -85,8 +85,13 @@ export async function loadBaseArticle(
       headmatter: { ...config.headmatter, ...own?.headmatter },
       slides: Object.fromEntries(ids.map(id => [id, { ...config.slides?.[id], ...own?.slides?.[id] }])),
     },
-    extendLookup: findText => (url, options) =>
-      url.startsWith(BASE_PREFIX) ? findBaseText(url.slice(BASE_PREFIX.length)) : findText(url, options),
+    extendLookup(findText) {
+      const findEither: TextLookup = (url, options) =>
+        url.startsWith(BASE_PREFIX) ? findBaseText(url.slice(BASE_PREFIX.length)) : findText(url, options)
+      findEither.hasProjectFile = findText.hasProjectFile
+
+      return findEither
+    },
     listDependencies: () => [path, resolveProjectPath('deck.config.ts'), ...site.requestedPaths],
     warnings:
       requested === undefined || findDeck(requested)

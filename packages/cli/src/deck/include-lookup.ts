@@ -36,7 +36,7 @@ function readIncludedFile(path: string | undefined, maxBytes = MAX_ARTICLE_BYTES
  * @param site records the requested paths, for watching
  */
 export function createTextLookup(article: string, site = createSiteResolver(article)): TextLookup {
-  return (url, options) => {
+  const findText: TextLookup = (url, options) => {
     const path = site.findInProject(url)
     if (path) options?.onFound?.(site.toRelativePath(path))
 
@@ -46,4 +46,7 @@ export function createTextLookup(article: string, site = createSiteResolver(arti
     options?.onRefusal?.(result.cause)
     return undefined
   }
+  findText.hasProjectFile = site.hasProjectFile
+
+  return findText
 }

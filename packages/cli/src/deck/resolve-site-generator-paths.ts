@@ -61,6 +61,8 @@ export interface SiteFiles {
   findInProject: (url: string) => string | undefined
   /** Like `findInProject`, for an absolute path of this computer, or of one with another copy of the project. */
   findByAbsolutePath: (path: string) => ProjectFile | undefined
+  /** Whether one of the folders in which `findInProject` looks has a file or a folder of this name, even a hidden one. */
+  hasProjectFile: (name: string) => boolean
   /** Returns a real path from the article's folder, with slashes. */
   toRelativePath: (path: string) => string
   /** Returns a URL's file as it is spelled on disk, if the URL has the wrong letter case. */
@@ -134,6 +136,7 @@ export function createSiteResolver(article: string): SiteFiles {
     findInProject,
     findByAbsolutePath,
     toRelativePath,
+    hasProjectFile: name => projectRoots.some(root => existsSync(join(root, name))),
     find: url => find(url, roots, STATIC_FOLDERS),
     correctLetterCase(url) {
       const { parents, name } = listCandidates(url, roots, STATIC_FOLDERS)

@@ -62,6 +62,8 @@ export interface ArticleMeta {
   ignoredHide?: { line: number; names: string[] }
   /** The tool that the frontmatter appears to be written for. */
   tool?: DeckTool
+  /** The names after `dialect:`, which replace those that Podium would select. */
+  dialects?: string[]
   /** Slidev settings that take effect. */
   headmatter?: { [key: string]: Json }
   /** Warnings about unsupported or invalid keys. */

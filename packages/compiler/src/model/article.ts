@@ -17,6 +17,7 @@ export interface Article {
   /** Number of lines of the file. */
   lines: number
   report: Reporter
+  dialects: DialectChoice[]
   /** The formulas that placeholders in the Markdown refer to. */
   formulas: SourceFormula[]
   /** The macros that hidden text defines. */
@@ -37,6 +38,13 @@ export interface Article {
   speakerNotes: RootContent[]
   /** Set if the article was joined from several files, which renumbers its lines. */
   locateLine?: (line: number) => SourceLocation
+}
+
+/** A Markdown dialect that applies to an article. */
+export interface DialectChoice {
+  name: string
+  /** What selected it, such as `mkdocs.yml` or `line 12`. */
+  reason: string
 }
 
 export interface SourceLocation {

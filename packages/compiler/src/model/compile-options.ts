@@ -88,10 +88,14 @@ export type PublishedFileKind = 'custom slide' | 'drawing' | 'code snippet'
  * and its fix to `onRefusal`. It may pass `onFound` the file's real path from the article's folder, with slashes.
  * `maxBytes` replaces the limit of 1 MB.
  */
-export type TextLookup = (
-  address: string,
-  options?: { onRefusal?: (cause: string) => void; onFound?: (path: string) => void; maxBytes?: number },
-) => string | undefined
+export interface TextLookup {
+  (
+    address: string,
+    options?: { onRefusal?: (cause: string) => void; onFound?: (path: string) => void; maxBytes?: number },
+  ): string | undefined
+  /** Whether the article's folder, or one above it in its project, has a file or a folder of this name. */
+  hasProjectFile?: (name: string) => boolean
+}
 
 /** The article that `extends:` names. It has no images, and its slide options are those of the deck config. */
 export interface BaseArticle {

@@ -1,5 +1,6 @@
 import type { RootContent } from 'mdast'
 import type { ArticleMeta } from './article-meta.ts'
+import type { DialectChoice } from './article.ts'
 import type { Diagnostic } from './diagnostics.ts'
 import type { RemoteImage } from './image-lookup.ts'
 import type { Slide } from './slide.ts'
@@ -35,6 +36,7 @@ export interface Deck {
   language: string
   /** No language was declared and detection failed, so English is assumed. */
   isLanguageGuessed: boolean
+  dialects: DialectChoice[]
   slides: Slide[]
   /** Where the article's blocks begin. `depth`: of a heading, unless it was generated for a quiz or an exercise. */
   blocks: { line: number; isHeading: boolean; depth?: number }[]

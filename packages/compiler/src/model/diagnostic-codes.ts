@@ -1,9 +1,9 @@
 /** What each diagnostic code means, in alphabetical order. Scripts rely on the codes, so never rename one. */
 export const DIAGNOSTIC_CODES = {
   'absolute-path': 'An image in the project has an absolute path, which other computers may not find',
-  'ambiguous-comment': 'A `%%` or `<!--` that looks like text starts a comment',
+  'ambiguous-comment': 'A marker that looks like text, such as `%%` inside a sentence, starts a comment',
   'ambiguous-hide': 'A `slide: hide` may hide something other than what you meant',
-  'ambiguous-note': 'A line that starts with “Note:” or `^` may be for readers or for the speaker',
+  'ambiguous-note': 'A line that starts with “Note:”, `???` or `^` may be for readers or for the speaker',
   'author-addition':
     'Outline: a slide has facts that aren’t checked, in a scene or declared with `adds:` or `from: none`',
   'bibliography-not-loaded': 'The bibliography file can’t be read',
@@ -22,6 +22,7 @@ export const DIAGNOSTIC_CODES = {
     'An edit in a generated deck of the Kubernetes talk can’t be merged with the article, or isn’t in every output',
   'diagram': 'A Mermaid diagram can’t be rendered, or loses a part',
   'diagram-as-code': 'A diagram in a language other than Mermaid is shown as its source',
+  'dialect-not-selected': 'Text looks like another tool’s markup, but nothing selects its dialect',
   'directive-not-applied': 'A valid directive has no effect where it is',
   'download': 'A file that `downloads` lists isn’t published',
   'covered-content': 'A black or white shape in an imported document may cover text or a part of an image',
@@ -38,6 +39,7 @@ export const DIAGNOSTIC_CODES = {
   'formula-shrunk': 'A formula is so tall or wide that its slide shows it in very small type',
   'font-not-loaded': 'The font file is missing or unusable',
   'frontmatter-value': 'A front matter value is ignored',
+  'hidden-heading': 'A comment marker inside a sentence, or `???` outside a deck, hides a heading',
   'hidden-range': 'A `slide: hide start` leaves the rest of its section public',
   'hidden-words': 'An edit in a generated deck of the Kubernetes talk has words of a new comment in the article',
   'html-omitted': 'HTML that slides can’t show is left out',

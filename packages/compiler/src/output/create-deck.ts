@@ -75,6 +75,7 @@ export function createDeck(
     text: serializeDeck(texts),
     title: structure.title,
     language,
+    dialects: original.article.dialects,
     slides: located,
     blocks: locateBlocks(article, original.article),
     publicBlocks: publicBlocks.map(block => ({ block, ...getLineRange(block, article) })),

@@ -4,10 +4,12 @@ import type { DeckTool } from '../model/article-meta.ts'
 import type { Article } from '../model/article.ts'
 import type { TextLookup } from '../model/compile-options.ts'
 import type { PrivateIds } from './dialects/dialect.ts'
+import type { DialectSelection } from './dialects/select-dialects.ts'
 import type { CollectedContent } from './dialects/shared/collected-content.ts'
 import type { SplitArticle } from './frontmatter/frontmatter.ts'
 import type { ClassifiedSource } from './privacy/classify.ts'
 import { createReporter } from '../model/diagnostics.ts'
+import { selectDialects } from './dialects/select-dialects.ts'
 import { hidesChunksByDefault } from './privacy/private-code-chunks.ts'
 
 /** What all bodies of an article add to, and the files that they can read. */
@@ -30,6 +32,7 @@ export interface ReadContext extends SharedState {
   describeLine?: (line: number) => string
   /** The heading IDs that have an entry in the deck config. */
   configuredIds: ReadonlySet<string>
+  dialects: DialectSelection
   /** Executable chunks are private unless they set `echo` themselves. */
   hidesChunks: boolean
   /** The whole body is a speaker note. */
@@ -73,13 +76,16 @@ export function createSharedState(file: string): SharedState {
   }
 }
 
-export function createReadContext({ meta, body, bodyLine, raw = '' }: SplitArticle, file: string): ReadContext {
+export function createReadContext(split: SplitArticle, file: string, findText?: TextLookup): ReadContext {
+  const { meta, body, bodyLine, raw = '' } = split
+
   return {
     ...createSharedState(file),
     file,
     bodyLine,
     depth: 0,
     configuredIds: new Set(),
+    dialects: selectDialects(split, { file, hasProjectFile: findText?.hasProjectFile }),
     hidesChunks: hidesChunksByDefault(raw, body),
     tool: meta.tool,
   }

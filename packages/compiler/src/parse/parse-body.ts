@@ -10,6 +10,7 @@ import { applyCodeOptions } from './code/apply-code-options.ts'
 import { stripCodeAnnotations } from './code/strip-code-annotations.ts'
 import { toArticleLine } from './context.ts'
 import { appendInlineFootnotes, rewriteInline, rewriteLines, rewriteTags } from './dialects/apply-dialect-rules.ts'
+import { reportUnselectedDialects } from './dialects/report-unselected.ts'
 import { createCollectedContent } from './dialects/shared/collected-content.ts'
 import { convertSlidevPages } from './dialects/slidev.ts'
 import { resolveIncludes, stripDanglingReferences } from './includes/resolve-includes.ts'
@@ -26,7 +27,7 @@ import { findAcceptedLines } from './privacy/find-accepted-lines.ts'
 import { removePrivateFootnotes } from './privacy/remove-orphaned-footnotes.ts'
 import { reportSlideBackgrounds } from './report-backgrounds.ts'
 import { reportCoveredContent } from './report-covered-content.ts'
-import { collectNearMisses, reportAmbiguousNotes, reportTextProblems } from './report-problems.ts'
+import { collectNearMisses, reportAmbiguousNotes, reportTextProblems, reportTightHeadings } from './report-problems.ts'
 import { createNoteNode, insertNoteNodes } from './speaker-notes/note-nodes.ts'
 import { assignPanes } from './tree-passes/assign-panes.ts'
 import { attachImageOptions } from './tree-passes/attach-image-options.ts'
@@ -96,6 +97,7 @@ export function parseBody(source: string, options: ReadContext & BodyReaders, pr
   const tool = isArticle ? options.tool : undefined
 
   const classified = classifySource(normalizeMarkerSpaces(replaceSentinels(source)), {
+    dialects: options.dialects,
     privateIds,
     isNote,
     tool,
@@ -120,6 +122,8 @@ export function parseBody(source: string, options: ReadContext & BodyReaders, pr
     warnings.filter(warning => isReported(warning) || !isLeak(warning)),
     context,
   )
+  reportTightHeadings(source, context)
+  reportUnselectedDialects(context)
   reportSlideBackgrounds(context)
   reportCoveredContent(context)
 

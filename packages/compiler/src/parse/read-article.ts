@@ -60,7 +60,7 @@ export function readArticle(
   assertHasContent(split, file)
 
   const { meta, body, bodyLine } = split
-  const base = createReadContext(split, file)
+  const base = createReadContext(split, file, findText)
   const { report, formulas, hiddenMacros, hiddenIds, nearMisses } = base
   const typo = meta.misspeltExtends
   if (typo) report.notify(typo.line, typo.message, 'frontmatter-value')
@@ -89,6 +89,7 @@ export function readArticle(
     bodyLine,
     lines: source.split('\n').length,
     report,
+    dialects: base.dialects.choices,
     directives: [],
     slideDirectives: [],
     speakerNotes: [],

@@ -7,7 +7,7 @@ import { formatLabel } from '../model/generated-labels.ts'
 import { createText } from '../model/nodes.ts'
 import { FIGURE_ID, FIGURE_REFERENCE, ID_END } from '../model/sentinel-characters.ts'
 import { isParent, rewriteTree } from '../model/tree.ts'
-import { humanizeId } from '../parse/dialects/quarto.ts'
+import { humanizeId } from '../parse/dialects/cross-references.ts'
 import { findPublicNodes } from './public-content.ts'
 
 const RE_ID = new RegExp(`${FIGURE_ID}([^${ID_END}]*)${ID_END}`, 'g')

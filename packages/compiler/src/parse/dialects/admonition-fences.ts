@@ -34,5 +34,7 @@ function convertAdmonitionFences(text: string): string {
 
 /** Admonitions written as code fences in mdBook, Obsidian and javascript.info. */
 export const admonitionFences: Dialect = {
+  name: 'admonition-fences',
+  selectors: { fence: RE_ADMONITION_FENCE },
   blocks: [{ detect: RE_ADMONITION_FENCE, rewrite: convertAdmonitionFences }],
 }

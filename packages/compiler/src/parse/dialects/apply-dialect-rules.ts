@@ -1,32 +1,35 @@
 import type { TextEdit } from '../../text/apply-edits.ts'
 import type { BodyContext } from '../context.ts'
 import type { CodeLineTest } from '../scanner/find-code.ts'
-import type { InlineMatch, InlineRule, PrivateIds } from './dialect.ts'
+import type { InlineMatch, InlineRule } from './dialect.ts'
 import GithubSlugger from 'github-slugger'
 import { applyEdits } from '../../text/apply-edits.ts'
 import { createLineLookup } from '../../text/line-lookup.ts'
 import { createFormulaLineTest } from '../markdown/extract-formulas.ts'
 import { createCodeLineTest, createCodeLookup, createNonTextLookup } from '../scanner/find-code.ts'
-import { findTitlesById } from './quarto.ts'
-import { dialects } from './registry.ts'
+import { findTitlesById } from './cross-references.ts'
 import { formatTitleLine } from './shared/format-markdown.ts'
+import { createLinkLabelTest } from './shared/link-labels.ts'
 
 /**
  * Converts whole documents in other formats, and blocks that Markdown would misparse: tables, admonitions and slides.
  */
-export function rewriteBlocks(text: string, privateIds: PrivateIds): string {
-  return dialects
+export function rewriteBlocks(
+  text: string,
+  { dialects, privateIds }: Pick<BodyContext, 'dialects' | 'privateIds'>,
+): string {
+  return dialects.syntaxes
     .flatMap(({ blocks = [] }) => blocks)
     .reduce((text, { detect, rewrite }) => {
-      const isDetected = typeof detect === 'function' ? detect(text) : detect.test(text)
+      const isDetected = typeof detect === 'function' ? detect(text) : (detect?.test(text) ?? true)
       return isDetected ? rewrite(text, { isCode: createCodeLineTest(text), privateIds }) : text
     }, text)
 }
 
 /** Removes component and template tags, keeping their content. */
-export function rewriteTags(text: string, { collected }: BodyContext): string {
+export function rewriteTags(text: string, { dialects, collected }: BodyContext): string {
   const context = { text, codeAt: createCodeLookup(text, 'parsed'), lineAt: createLineLookup(text), collected }
-  const edits = dialects.flatMap(({ tags }) => tags?.(context) ?? [])
+  const edits = dialects.syntaxes.flatMap(({ tags }) => tags?.(context) ?? [])
   return applyEdits(text, edits)
 }
 
@@ -39,10 +42,9 @@ const RE_ELEMENT = /^[ \t]*<(\/?)(details|aside)\b[^<>]*>/i
 /** A longer container is a page section and not an admonition. */
 const MAX_CONTAINER_LINES = 80
 
-const lineRules = dialects.flatMap(({ line }) => line ?? [])
-
 /** Applies every dialect's line rule, unwrapping admonitions and tabs. */
-export function rewriteLines(text: string, { collected, configuredIds }: BodyContext): string {
+export function rewriteLines(text: string, { dialects, collected, configuredIds }: BodyContext): string {
+  const lineRules = dialects.syntaxes.flatMap(({ line }) => line ?? [])
   const isCode = createCodeLineTest(text)
   const isFormula = createFormulaLineTest(text)
   const lines = text.split('\n')
@@ -119,13 +121,12 @@ function findContainerLines(lines: string[], isCode: CodeLineTest): Set<number> 
   return contained
 }
 
-const inlineRules = dialects.flatMap(({ inline = [] }) => inline)
-
 /**
  * Rewrites inline syntax such as wikilinks, highlights, footnotes, superscripts and subscripts. Skips code, URLs and
  * HTML.
  */
-export function rewriteInline(text: string, { collected, privateIds }: BodyContext): string {
+export function rewriteInline(text: string, { dialects, collected, privateIds }: BodyContext): string {
+  const inlineRules = dialects.syntaxes.flatMap(({ inline = [] }) => inline)
   const found = inlineRules.flatMap(({ pattern, replace }) =>
     [...text.matchAll(pattern)].map(match => ({ match, replace })),
   )
@@ -137,6 +138,7 @@ export function rewriteInline(text: string, { collected, privateIds }: BodyConte
     text,
     collected,
     lineAt: createLineLookup(text),
+    isLinkLabel: createLinkLabelTest(text),
     getTitles: () => (titles ??= new Map([...findTitlesById(text)].filter(([id]) => !privateIds.has(id)))),
   }
 

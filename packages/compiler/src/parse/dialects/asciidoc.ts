@@ -1,4 +1,5 @@
 import type { Dialect } from './dialect.ts'
+import { containers } from './colon-directives.ts'
 import { formatTable } from './shared/format-markdown.ts'
 
 const RE_BLOCK = /^(?:={4,}|\*{4,}|_{4,}|\+{4,}|--)$/
@@ -99,5 +100,8 @@ function convertTable(lines: string[]): string[] {
 
 /** AsciiDoc saved as Markdown. */
 export const asciidoc: Dialect = {
-  blocks: [{ detect: isAsciidoc, rewrite: convertAsciidoc }],
+  name: 'asciidoc',
+  selectors: { hasPrivateText: isAsciidoc },
+  extends: [containers],
+  blocks: [{ rewrite: convertAsciidoc }],
 }

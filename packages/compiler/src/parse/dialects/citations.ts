@@ -1,9 +1,9 @@
 /** Pandoc's and natbib's citations, in an article that has a bibliography. */
-import type { Dialect, InlineMatch } from './dialect.ts'
+import type { InlineMatch, Syntax } from './dialect.ts'
 import { closestMatch } from 'leven'
 import { REFERENCES_PLACEHOLDER } from '../../model/sentinel-characters.ts'
 import { createPlaceholder } from '../citations/citations.ts'
-import { RE_CROSS_REFERENCE } from './quarto.ts'
+import { RE_CROSS_REFERENCE } from './cross-references.ts'
 
 /** Punctuation belongs to a key only if a letter or digit follows. */
 const KEY = String.raw`[\p{L}\p{N}_]+(?:[:.#$%&+?/-][\p{L}\p{N}_]+)*|\{[^{}\s]+\}`
@@ -52,7 +52,7 @@ function formatNarrative(key: string, locator: string | undefined, found: Inline
 const isCitation = (key = '') => !RE_CROSS_REFERENCE.test(key)
 const RE_LIST_MARKER = /^(?::{3,}\s*\{\s*#refs\b[^{}]*\}|<div id="refs"[^<>]*><\/div>|\\printbibliography)\s*$/
 
-export const citations: Dialect = {
+export const citations: Syntax = {
   line({ line, collected }) {
     if (!RE_LIST_MARKER.test(line) || !collected.citations?.getBibliography()) return undefined
     collected.citations.hasListPlaceholder = true
@@ -65,7 +65,9 @@ export const citations: Dialect = {
         const [, content = ''] = found.match
         const keys = Array.from(content.matchAll(RE_CITED_KEY), ([, , key]) => key)
         const isGroup = keys.length > 0 && keys.every(isCitation) && !/\n\s*\n/.test(content)
-        return isGroup && found.collected.citations?.getBibliography() ? `(${formatGroup(content, found)})` : undefined
+        if (!isGroup || !found.collected.citations?.getBibliography() || found.isLinkLabel(content)) return undefined
+
+        return `(${formatGroup(content, found)})`
       },
     },
     {

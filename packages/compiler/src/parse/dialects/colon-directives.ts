@@ -14,9 +14,26 @@ const RE_COLONS = /^([ \t>]*):{3,}(?!:)(.*)$/
 const RE_PANE_GROUP = /^\W*(?:columns|cols|tabs|code-tabs|tab-set|panel-tabset|code-group|cards|grid|row)\b/i
 const RE_PANE = /^\W*(?:column|col|tab-item|tab|card|grid-item-card)\b/i
 
-/** Container, leaf and text directives of remark-directive, Docusaurus, VitePress, Pandoc and Quarto. */
-export const colonDirectives: Dialect = {
-  line: line => convertLeafDirective(line) ?? convertContainerDirective(line),
+/** The `:::` containers of Docusaurus, VitePress, Pandoc and Quarto. */
+export const containers: Dialect = {
+  name: 'containers',
+  selectors: {
+    markup: [/^[ \t>]*:{3,}[ \t]*(?:[{a-z][^\n]*\n[\s\S]{0,20000}?^[ \t>]*:{3}|\{|(?:note|tip|info|warning)\b)/im],
+  },
+  line: convertContainerDirective,
+}
+
+/** The leaf and text directives of remark-directive. */
+export const directives: Dialect = {
+  name: 'remark-directive',
+  selectors: {
+    markup: [
+      /^[ \t>]*::[a-z][\w-]*(?:\[[^[\]\n]*\]|\{[^{}\n]*\}){1,2}[ \t]*$/im,
+      /(?<!\S):(?:[a-z][\w-]*\[[^[\]\n]+\]\{[^{}\n]*\}|(?:abbr|badge|kbd)\[)/,
+    ],
+  },
+  extends: [containers],
+  line: convertLeafDirective,
   inline: [
     {
       pattern: /(?<![\p{L}\p{N}:\]]):[a-z][\w-]*\[(?!\d*\])([^[\]\n]+)\](?:\{[^{}\n]*\})?(?!\()/gu,

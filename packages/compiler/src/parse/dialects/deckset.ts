@@ -1,10 +1,8 @@
 import type { BlockContext, Dialect } from './dialect.ts'
+
 /** A slide command: `[.column]`, `[.background-color: #fff]`. */
 const RE_SETTING = /^[ \t]*\[\.[a-z][\w-]*(?::[^\]\n]*)?\][ \t]*$/i
 const RE_FIT = /^(#{1,6}[ \t]+)\[fit\][ \t]*/i
-
-/** Detects Deckset syntax. Its speaker notes are handled in `speaker-notes/`, and its images in `tree-passes/`. */
-const RE_DECKSET = /^[ \t]*\[\.[a-z]|^#{1,6}[ \t]+\[fit\]/im
 
 /** Strips Deckset's layout commands. */
 function convertDeckset(text: string, { isCode }: BlockContext): string {
@@ -15,7 +13,9 @@ function convertDeckset(text: string, { isCode }: BlockContext): string {
     .join('\n')
 }
 
-/** Deckset slides. */
+/** Deckset slides. Their speaker notes are handled in `speaker-notes/`, and their images in `tree-passes/`. */
 export const deckset: Dialect = {
-  blocks: [{ detect: RE_DECKSET, rewrite: convertDeckset }],
+  name: 'deckset',
+  selectors: { markup: [new RegExp(RE_SETTING, 'im'), new RegExp(RE_FIT, 'im')] },
+  blocks: [{ rewrite: convertDeckset }],
 }

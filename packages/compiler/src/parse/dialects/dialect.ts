@@ -7,11 +7,35 @@ import { findLineStart } from './shared/lines.ts'
 /** The IDs of the headings whose titles a cross-reference must not show. */
 export type PrivateIds = ReadonlySet<string>
 
-/** A tool's Markdown extensions and how to convert them to standard Markdown. Every rule must preserve line numbers. */
-export interface Dialect {
-  /** Rewrites for whole documents and multi-line blocks. Each runs only if `detect` matches. */
+/** Syntax that applies only to the files that select it. */
+export interface Dialect extends Syntax {
+  /** For `dialect:` in the front matter. */
+  name: string
+  selectors: Selectors
+  /** The dialects that it selects too. */
+  extends?: Dialect[]
+}
+
+/** Any one of them selects the dialect. Ordinary prose must match none. */
+export interface Selectors {
+  fileName?: RegExp
+  /** Files and folders in the article's folder, or above it in its project. */
+  projectFiles?: string[]
+  /** Matches the source of the front matter. */
+  frontmatter?: RegExp
+  /** Matches a fence's marker and info string. */
+  fence?: RegExp
+  /** A pattern must match outside code and comments. A function gets the whole body. */
+  markup?: (RegExp | ((text: string) => boolean))[]
+  /** Its markup is private only after the conversion, so this applies whatever `dialect:` says. */
+  hasPrivateText?: (text: string) => boolean
+}
+
+/** Markdown extensions and how to convert them to standard Markdown. Every rule must preserve line numbers. */
+export interface Syntax {
+  /** Rewrites for whole documents and multi-line blocks. `detect` spares a rewrite that has nothing to do. */
   blocks?: {
-    detect: RegExp | ((text: string) => boolean)
+    detect?: RegExp | ((text: string) => boolean)
     rewrite: (text: string, context: BlockContext) => string
   }[]
   /** Edits for tags that wrap content, over any number of lines. */
@@ -63,6 +87,8 @@ export interface InlineMatch {
   lineAt: (offset: number) => number
   /** Returns the titles of public headings by explicit ID. */
   getTitles: () => Map<string, string>
+  /** Whether `[label]` is a link, which wins over any other meaning. */
+  isLinkLabel: (label: string) => boolean
 }
 
 /** Replaces the delimiters at both ends of a match. */

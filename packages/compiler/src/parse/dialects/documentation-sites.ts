@@ -1,14 +1,21 @@
 /** Documentation sites with little syntax of their own. */
 import type { Dialect, LineContext } from './dialect.ts'
+import { admonitionFences } from './admonition-fences.ts'
+import { containers } from './colon-directives.ts'
 import { isInHeading } from './dialect.ts'
+import { github } from './github.ts'
 import { formatPaneStart } from './shared/format-markdown.ts'
 import { parseTagArguments } from './shared/tag-arguments.ts'
+import { tableOfContents } from './table-of-contents.ts'
 
 /** Callouts in Docsify (`!> Mind this`) and Terraform's docs (`-> **Note:** …`). */
 const RE_ARROW = /^(?:!>|\?>|->|~>)[ \t]+(?=\S)/
 
 /** Docsify callouts. */
 export const docsify: Dialect = {
+  name: 'docsify',
+  selectors: { markup: [/(?<=^|\n\n)(?:[!?]>[ \t]+\S|[-~]>[ \t]+\*\*)/] },
+  extends: [github],
   line({ line, lines, at }) {
     const arrow = RE_ARROW.exec(line)
     return arrow && (lines[at - 1] ?? '').trim() === '' ? line.slice(arrow[0].length) : undefined
@@ -19,6 +26,9 @@ const RE_TAB = /^@tab(?::\w+)?[ \t]+(\S.*)$/
 
 /** VuePress tabs. Its containers are handled in `colon-directives.ts`. */
 export const vuepress: Dialect = {
+  name: 'vuepress',
+  selectors: { projectFiles: ['.vuepress'], markup: [/^:{3,}[^\n]*tabs[^\n]*\n+@tab\b/m] },
+  extends: [containers, github, tableOfContents],
   line({ line }) {
     const tab = RE_TAB.exec(line)?.[1]
     return tab && formatPaneStart(tab)
@@ -27,9 +37,12 @@ export const vuepress: Dialect = {
 
 /** Heading IDs of javascript.info. Its admonitions are handled in `admonition-fences.ts`. */
 export const javascriptInfo: Dialect = {
+  name: 'javascript-info',
+  selectors: { fence: /^`+(?:smart|warn) header=/, markup: [/^#{1,6} [^[\n]+\[#[a-z]+(?:-[a-z]+)+\]$/m] },
+  extends: [admonitionFences],
   inline: [
     {
-      pattern: /\[#([\w-]+)\](?=[ \t]*$)/gm,
+      pattern: /\[#([a-z][\w-]*)\](?=[ \t]*$)/gm,
       replace: found => (isInHeading(found) ? `{#${found.match[1]}}` : undefined),
     },
   ],
@@ -66,5 +79,12 @@ function convertLearnLine({ line, lines, at, outdented }: LineContext): string |
 
 /** Microsoft Learn pages. */
 export const microsoftLearn: Dialect = {
+  name: 'microsoft-learn',
+  selectors: {
+    projectFiles: ['docfx.json'],
+    frontmatter: /^ms\.\w+:/m,
+    markup: [/:::(?:image |column\b|(?:zone|moniker|row)-end)|\[!(?:VIDEO http|div )/],
+  },
+  extends: [containers, github],
   line: convertLearnLine,
 }

@@ -46,11 +46,21 @@ const emojiByName = new Map([...SHORTCODES.matchAll(/(\S+) (\S+)/g)].map(([, nam
 
 const RE_ALERT = /^([ \t>]*>[ \t]*)\[!([\p{L}\p{N}][\p{L}\p{N} _-]*)(?:\|[^\]]*)?\][+-]?(.*)$/u
 
+const EMOJI_NAMES = [...emojiByName.keys()].join('|').replace('+', '\\+')
+
 /** GitHub alerts and emoji shortcodes. */
 export const github: Dialect = {
+  name: 'github',
+  selectors: {
+    markup: [
+      /^[ \t>]*>[ \t]*\[![\p{L} _-]{3,30}[\]|](?!\()/mu,
+      new RegExp(`(?<![\\w:([{]):(?:${EMOJI_NAMES}):(?![\\w:])`),
+    ],
+  },
   line({ line }) {
     const [, prefix = '', kind, title = ''] = RE_ALERT.exec(line) ?? []
     return kind && `${prefix}${kind.charAt(0).toUpperCase()}${kind.slice(1).toLowerCase()}: ${title.trim()}`
   },
-  inline: [{ pattern: /(?<![\w:]):([+-]?\w+):(?![\w:])/g, replace: ({ match }) => emojiByName.get(match[1]!) }],
+  // In `move(:x:)`, the colons are code.
+  inline: [{ pattern: /(?<![\w:]|\w[([{]):([+-]?\w+):(?![\w:])/g, replace: ({ match }) => emojiByName.get(match[1]!) }],
 }

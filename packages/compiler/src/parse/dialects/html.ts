@@ -1,5 +1,5 @@
 import type { TextEdit } from '../../text/apply-edits.ts'
-import type { Dialect, TagContext } from './dialect.ts'
+import type { Syntax, TagContext } from './dialect.ts'
 import { PANES_END } from '../../model/sentinel-characters.ts'
 import { collectFootnote } from './shared/collected-content.ts'
 import { formatPaneStart, formatTitleLine, isBelowPane } from './shared/format-markdown.ts'
@@ -50,7 +50,7 @@ function joinMediaTags({ text, codeAt }: TagContext): TextEdit[] {
 }
 
 /** HTML in Markdown: removes wrappers, expands `<details>`, and turns sidenotes into footnotes. */
-export const html: Dialect = {
+export const html: Syntax = {
   tags: context => [...convertSidenotes(context), ...joinMediaTags(context)],
   line({ line, lines, at }) {
     if (RE_WRAPPER.test(line) && !/\sclass=\S*caption/i.test(line) && isMarkdownNext(lines, at))

@@ -1,11 +1,18 @@
 import type { TextEdit } from '../../text/apply-edits.ts'
 import type { Dialect, InlineMatch, LineContext, TagContext } from './dialect.ts'
 import { hasHidingAttribute } from '../privacy/hiding-attributes.ts'
+import { attributes } from './attributes.ts'
 import { isInHeading } from './dialect.ts'
+import { looseEmphasis } from './loose-emphasis.ts'
+import { definitionLists } from './pandoc/definition-lists.ts'
 import { convertAttributeList } from './shared/image-options.ts'
+import { FIRST_ATTRIBUTE } from './shared/link-attributes.ts'
+import { tableOfContents } from './table-of-contents.ts'
 
 /** Attribute lists: `{: .class #id}` in kramdown, `{ .class }` in MkDocs, and the table of contents marker. */
 const RE_ATTRIBUTES = /^[ \t>]*\{(?::| ?[.#][\w-])[^{}]*\}[ \t]*$/
+/** Unlike Elixir's `{:ok, value}`, it starts with an attribute, an extension or a definition. */
+const LIST = String.raw`\{:(?:${FIRST_ATTRIBUTE}|[:/]|\w+:\s|(?:no_)?toc\b)[^{}\n]*\}`
 
 /** A list that starts with a key, in the middle of a line: `**Titan**{: data-type="term"} is`. */
 const RE_SPAN_ATTRIBUTES = /(?<=[*_`\])>])\{:[ \t]*[\w-]+=[^{}\n]*\}(?![ \t]*$)/gm
@@ -57,6 +64,11 @@ function convertSpanAttributes({ match, text }: InlineMatch): string {
 
 /** kramdown (Jekyll): attribute lists, end-of-block markers and Markdown inside HTML. */
 export const kramdown: Dialect = {
+  name: 'kramdown',
+  selectors: {
+    markup: [new RegExp(LIST), /^[ \t>]*\{ ?[.#][a-z][^{}\n]*\}[ \t]*$/im, /<[a-z][^<>]{0,500}\smarkdown(?=[\s=>])/],
+  },
+  extends: [attributes, definitionLists, looseEmphasis, tableOfContents],
   tags: unwrapMarkdownInHtml,
   line(context) {
     const { line, lines, at } = context
@@ -70,7 +82,7 @@ export const kramdown: Dialect = {
   },
   inline: [
     {
-      pattern: /\{:[^{}\n]*\}(?=[ \t]*$)|\{:\s?[.#][^{}\n]*\}/gm,
+      pattern: new RegExp(String.raw`${LIST}(?=[ \t]*$)|\{:\s?[.#][^{}\n]*\}`, 'gm'),
       replace: convertSpanAttributes,
     },
     {

@@ -1,4 +1,5 @@
 import type { Dialect } from './dialect.ts'
+import { crossReferences } from './cross-references.ts'
 
 /** Commands that only affect page layout. */
 const RE_LAYOUT_COMMAND =
@@ -20,5 +21,8 @@ function convertLatexLine(line: string): string | undefined {
 
 /** Raw LaTeX lines in Markdown, as Pandoc accepts them. */
 export const latex: Dialect = {
+  name: 'latex',
+  selectors: { markup: [RE_LAYOUT_COMMAND, RE_ITEM, RE_ENVIRONMENT].map(pattern => new RegExp(pattern, 'm')) },
+  extends: [crossReferences],
   line: ({ line }) => convertLatexLine(line) ?? (RE_LAYOUT_COMMAND.test(line) ? '' : undefined),
 }

@@ -18,6 +18,8 @@ function stripEffects(text: string): string {
 
 /** LiaScript courses. */
 export const liascript: Dialect = {
+  name: 'liascript',
+  selectors: { markup: [text => RE_LIASCRIPT.test(text) && stripEffects(text) !== text, /^!\?\[[^\]\n]*\]\(/m] },
   blocks: [{ detect: RE_LIASCRIPT, rewrite: stripEffects }],
   inline: [
     // Strips the `!?` prefix of a video.

@@ -1,4 +1,4 @@
-import type { Dialect } from './dialect.ts'
+import type { Syntax } from './dialect.ts'
 import { LOCAL_PATH } from '../../model/local-path.ts'
 
 /** A path from any other root may be a site's, which can have template tags. Only its spaces need a change. */
@@ -12,7 +12,7 @@ const RE_LOCAL_IMAGE = new RegExp(
  * Typora and other editors write a pasted image's absolute path, with spaces and backslashes. Markdown would read it as
  * text, and publish the author's folders.
  */
-export const localImages: Dialect = {
+export const localImages: Syntax = {
   tags: ({ text, codeAt }) =>
     [...text.matchAll(RE_LOCAL_IMAGE)]
       .filter(({ index }) => codeAt(index) === undefined)

@@ -1,6 +1,11 @@
 import type { Dialect, LineContext } from './dialect.ts'
 import { PANES_END } from '../../model/sentinel-characters.ts'
+import { criticMarkup } from './critic-markup.ts'
 import { isInHeading } from './dialect.ts'
+import { github } from './github.ts'
+import { highlights } from './highlights.ts'
+import { kramdown } from './kramdown.ts'
+import { superscripts } from './pandoc/superscripts.ts'
 import { formatPaneStart, formatTitleLine, isBelowPane } from './shared/format-markdown.ts'
 import { getTextBelow } from './shared/lines.ts'
 
@@ -8,14 +13,31 @@ import { getTextBelow } from './shared/lines.ts'
 const RE_INDENTED = /^([ \t]*)(!!!|\?\?\?\+?|===[!+]?)(?![=!?])(.*)$/
 /** The newer block syntax: `/// note | Title`. */
 const RE_SLASHES = /^[ \t]*\/{3,}[ \t]*(?:([\w-]+)[ \t]*(?:\|(.*))?)?$/
-/** Table of contents markers. A deck has its own overview. */
-const RE_CONTENTS = /^[ \t]*(?:\[\[?toc\]?\]|\{\{?toc\}?\}|\[\[_toc_\]\]|\{:toc\})[ \t]*$/i
 /** A quoted admonition title. */
 const RE_QUOTED = /^[\p{L}\p{N}\s_-]*["“„«](.*)["”“»]$/u
+const RE_ICON = /:(?:material|octicons|fontawesome|simple)-[\w-]+:/g
+const RE_ABBREVIATION = /^\*\[([^\]\n]+)\]:[ \t]*/gm
+/** The link to a heading, at its end. */
+const RE_PERMALINK = /\[[¶#§🔗]\]\(#[^()\n]*\)(?=[ \t]*$)/gmu
 
 /** MkDocs and Python-Markdown extensions: admonitions, tabs, keys, icons and abbreviations. */
 export const mkdocs: Dialect = {
-  line: line => convertIndentedBlock(line) ?? convertSlashBlock(line) ?? (RE_CONTENTS.test(line.line) ? '' : undefined),
+  name: 'mkdocs',
+  selectors: {
+    projectFiles: ['mkdocs.yml', 'mkdocs.yaml', 'zensical.toml'],
+    markup: [
+      // An admonition or a tab, with its indented content.
+      /^([ \t]*)(?:(?:!!!|\?\?\?\+?) ?[\p{L}"][^\n]*|===[!+]? "[^\n]*)\n\s*?^\1(?: {4}|\t)\s*\S/mu,
+      /^[ \t]*!!! ?(?:note|tip|info|warning|danger|example|important)(?: "[^\n]*")?[ \t]*$/im,
+      /^[ \t]*\/{3,} ?(?:[\w-]+ \| \S|(?:note|tip|info|warning|danger|caption|details)[ \t]*$)/m,
+      /\+\+(?:(?:ctrl|alt|shift|cmd)\+[a-z\d+-]{1,40}|enter|esc|tab)\+\+/,
+      RE_ICON,
+      RE_ABBREVIATION,
+      RE_PERMALINK,
+    ],
+  },
+  extends: [criticMarkup, github, highlights, kramdown, superscripts],
+  line: line => convertIndentedBlock(line) ?? convertSlashBlock(line),
   inline: [
     { pattern: /(?<!\S)\^\^(?=[^\s^])([^^\n]+)(?<=\S)\^\^(?!\^)/g, replace: ({ match }) => match[1] },
     {
@@ -26,11 +48,10 @@ export const mkdocs: Dialect = {
           .map(key => key.replace(/"/g, '').replace(/^./, first => first.toUpperCase()))
           .join('+'),
     },
-    { pattern: /:(?:material|octicons|fontawesome|simple)-[\w-]+:/g, replace: () => '' },
+    { pattern: RE_ICON, replace: () => '' },
     // Abbreviation definitions become footnotes.
-    { pattern: /^\*\[([^\]\n]+)\]:[ \t]*/gm, replace: ({ match }) => `[^${match[1]!.trim().replace(/\s+/g, '-')}]: ` },
-    // A heading's permalink.
-    { pattern: /\[[¶#§🔗]\]\(#[^()\n]*\)(?=[ \t]*$)/gmu, replace: found => (isInHeading(found) ? '' : undefined) },
+    { pattern: RE_ABBREVIATION, replace: ({ match }) => `[^${match[1]!.trim().replace(/\s+/g, '-')}]: ` },
+    { pattern: RE_PERMALINK, replace: found => (isInHeading(found) ? '' : undefined) },
   ],
 }
 
@@ -39,6 +60,10 @@ function convertIndentedBlock({ line, lines, at, outdented }: LineContext): stri
   const quoted = RE_QUOTED.exec(rest.trim())?.[1]?.trim()
   const isAdmonition = quoted !== undefined || (/^[!?]/.test(marker) && /^ ?[\p{L}\p{N}][\p{L}\p{N} _-]*$/u.test(rest))
   if (!isAdmonition) return undefined
+
+  const isSentence = quoted === undefined && /\S\s+\S/.test(rest)
+  if (isSentence && !getTextBelow(lines, at).replaceAll('\t', '    ').startsWith(`${indent}    `)) return undefined
+
   const end = outdent(lines, at + 1, indent, outdented)
   if (!marker.startsWith('=')) return quoted ? `${indent}${formatTitleLine(quoted, lines[at + 1])}` : ''
   // Put the end marker on the blank line after the last tab.

@@ -7,6 +7,9 @@ import { getFileLanguage } from '../includes/parse-include.ts'
 import { parseCached } from '../markdown/parse.ts'
 import { visitFences } from '../scanner/visit-fences.ts'
 import { isNotesName } from '../speaker-notes/patterns.ts'
+import { containers } from './colon-directives.ts'
+import { crossReferences } from './cross-references.ts'
+import { definitionLists } from './pandoc/definition-lists.ts'
 import {
   formatCaptionedImage,
   formatContainerOpening,
@@ -15,10 +18,9 @@ import {
 } from './shared/format-markdown.ts'
 import { getTextBelow } from './shared/lines.ts'
 
-/** Detects MyST directives, as used by Jupyter Book and Sphinx: ```` ```{note} ````. */
-const RE_MYST = /^[ \t]*(?:`{3,}|~{3,}|:{3,})\{[a-z][\w:-]*\}/m
-
 const RE_DIRECTIVE = /^\{([a-z][\w:-]*)\}(.*)$/
+const RE_DIRECTIVE_START = /[`~:]{3}[ \t]*\{[a-z]/
+const RE_COMMENT = /^%(?:[ \t]|$)/m
 const RE_OPTION = /^[ \t]*:([\w-]+):(.*)$/
 const RE_OPTION_NAME = /^[a-z][\w-]*$/
 const RE_YAML_FENCE = /^[ \t]*-{3,}[ \t]*$/
@@ -55,21 +57,42 @@ function convertMyst(text: string, { privateIds }: BlockContext): string {
   return lines.map((line, at) => (code.has(at) ? line : convertRoles(line, titles))).join('\n')
 }
 
+/** Any other name is the language of an executable notebook cell. */
+function isDirective(name: string, marker: string): boolean {
+  return (
+    marker.startsWith(':') ||
+    CODE.has(name) ||
+    isNotesName(name) ||
+    RE_IGNORED.test(name) ||
+    RE_ADMONITION.test(name) ||
+    IMAGE_DIRECTIVES.has(name) ||
+    /^(?:math|list-table)$/.test(name)
+  )
+}
+
+/** Lists the names of the directives outside code. */
+function listDirectives(text: string): string[] {
+  const names: string[] = []
+  visitFences(text.split('\n'), ({ marker, info }) => {
+    const name = RE_DIRECTIVE.exec(info)?.[1]
+    if (name === undefined || !isDirective(name, marker)) return !marker.startsWith(':')
+
+    names.push(name)
+    return CODE.has(name)
+  })
+  return names
+}
+
+function hasNotesOrComments(text: string): boolean {
+  const names = RE_DIRECTIVE_START.test(text) ? listDirectives(text) : []
+  return names.some(isNotesName) || (names.length > 0 && RE_COMMENT.test(text))
+}
+
 /** Rewrites one directive in place. Returns whether the fence now contains code. */
 function rewriteDirective(lines: string[], { at, indent, marker, info, end }: Fence): boolean {
   const isColons = marker.startsWith(':')
   const [, name, raw = ''] = RE_DIRECTIVE.exec(info) ?? []
-  // Any other name is the language of an executable notebook cell.
-  const isKnown =
-    name !== undefined &&
-    (isColons ||
-      CODE.has(name) ||
-      isNotesName(name) ||
-      RE_IGNORED.test(name) ||
-      RE_ADMONITION.test(name) ||
-      IMAGE_DIRECTIVES.has(name) ||
-      /^(?:math|list-table)$/.test(name))
-  if (!isKnown) return !isColons
+  if (name === undefined || !isDirective(name, marker)) return !isColons
   if (isNotesName(name)) {
     ;[lines[at], lines[end]] = [`${indent}::: notes`, `${indent}:::`]
     return false
@@ -211,7 +234,7 @@ const RE_CODE_ROLE = /^(?:code|py|func|meth|class|mod|attr|data|file|command|opt
 
 /** Removes targets, comments and block breaks, and replaces roles with their text. */
 function convertRoles(line: string, titles: Map<string, string>): string {
-  if (RE_TARGET.test(line) || /^%(?:[ \t]|$)/.test(line) || /^\+{3}(?:[ \t]*\{.*\})?[ \t]*$/.test(line)) return ''
+  if (RE_TARGET.test(line) || RE_COMMENT.test(line) || /^\+{3}(?:[ \t]*\{.*\})?[ \t]*$/.test(line)) return ''
   return line.replace(RE_ROLE, (_, role: string, raw: string) => {
     const label = raw.replace(/(?<=.)<[^<>]*>$/, '').trim()
     if (role === 'math') return `$${raw}$`
@@ -223,5 +246,17 @@ function convertRoles(line: string, titles: Map<string, string>): string {
 
 /** MyST, Jupyter Book and Sphinx. */
 export const myst: Dialect = {
-  blocks: [{ detect: RE_MYST, rewrite: convertMyst }],
+  name: 'myst',
+  selectors: {
+    projectFiles: ['myst.yml', '_toc.yml', 'conf.py'],
+    frontmatter: /^(?:jupytext|kernelspec|myst):/m,
+    markup: [
+      text => RE_DIRECTIVE_START.test(text) && listDirectives(text).length > 0,
+      /(?<![\w$])\{(?:ref|doc|numref|eq|cite|term|math|py:\w+)\}`/,
+      /^\([\w:-]+\)=\n+#/m,
+    ],
+    hasPrivateText: hasNotesOrComments,
+  },
+  extends: [containers, crossReferences, definitionLists],
+  blocks: [{ rewrite: convertMyst }],
 }

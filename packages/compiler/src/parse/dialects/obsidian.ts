@@ -1,25 +1,44 @@
 import type { Dialect, InlineMatch } from './dialect.ts'
 import GithubSlugger from 'github-slugger'
 import { isMediaFile } from '../../model/media.ts'
-import { isInHeading, wrapInElement } from './dialect.ts'
+import { admonitionFences } from './admonition-fences.ts'
+import { isInHeading } from './dialect.ts'
+import { github } from './github.ts'
+import { highlights } from './highlights.ts'
+import { looseEmphasis } from './loose-emphasis.ts'
+import { inlineFootnotes } from './pandoc/inline-footnotes.ts'
 import { collectInclude } from './shared/collected-content.ts'
 import { isAloneOnLine } from './shared/lines.ts'
 
 const RE_IMAGE = /\.(?:png|jpe?g|gif|svg|webp|avif)$/i
 
-/** Obsidian notes: wikilinks, highlights and Dataview fields. */
+/** Obsidian notes: wikilinks, block IDs and Dataview fields. Foam, Dendron and Logseq have the same links. */
 export const obsidian: Dialect = {
+  name: 'obsidian',
+  selectors: {
+    projectFiles: ['.obsidian', '.foam', 'dendron.yml', 'logseq'],
+    frontmatter: /^(?:cssclass(?:es)?|dg-publish):/m,
+    fence: /^`+(?:dataview|ad-)/,
+    markup: [
+      /(?<![\w)\]])!\[\[\p{L}[^[\]\n]*\]\]|!\[\[[^[\]\n]+\.\w{2,4}(?:[|#][^[\]\n]*)?\]\]/u,
+      // A link with a label or a heading.
+      /(?<![\w)[\]])\[\[(?:[\p{L}\p{N}][^[\]|#\n]*(?<! )(?:\\?\||#)|#)[\p{L}\p{N}^][^[\]\n]+\]\](?![([])/u,
+      // A callout that folds, or of a kind that GitHub lacks.
+      /^[ \t>]*>[ \t]*\[!(?:\w+\][+-]|(?:abstract|summary|info|todo|question|success|example|quote)\])/im,
+      /[ \t]\^(?=[a-z]*\d)(?=\d*[a-z])[a-z\d]{6}$/m,
+    ],
+  },
+  extends: [admonitionFences, github, highlights, inlineFootnotes, looseEmphasis],
   inline: [
     { pattern: /(?<!\[)(!?)\[\[([^[\]\n|*]+?)(?:\\?\|([^[\]\n]*))?\]\](?![([{:])/g, replace: convertWikiLink },
-    {
-      pattern: /(?<![=\p{L}\p{N}])==(?=[^\s=])((?:(?!==|\n[ \t]*\n)[\s\S]){1,400}?)(?<=[^\s=])==(?![=\p{L}\p{N}])/gu,
-      replace: () => wrapInElement('strong', 2),
-    },
     // Block IDs.
     { pattern: /[ \t]\^(?:[a-z0-9]{6}|[a-z0-9]+(?:-[a-z0-9]+)+)(?=[ \t]*$)/gm, replace: () => '' },
     { pattern: /[ \t]\^[\w-]+(?=[ \t]*$)/gm, replace: found => (isInHeading(found) ? '' : undefined) },
     // Inline fields and custom task states.
-    { pattern: /(?<=[\p{L}\p{N}])::(?=[ \t]\S)/gu, replace: () => ':' },
+    {
+      pattern: /(?<=(?:^[ \t>*+-]{0,12}|[[(])[\p{L}\p{N}*_-]{1,30}(?: [\p{L}\p{N}*_-]{1,30})?)::(?=[ \t]\S)/gmu,
+      replace: () => ':',
+    },
     {
       pattern: /(?<=^[ \t]*[-*+][ \t])\[[-/<>]\](?=[ \t])/gm,
       replace: ({ match }) => (match[0] === '[-]' ? '☒' : '☐'),
@@ -30,10 +49,12 @@ export const obsidian: Dialect = {
 /**
  * Converts `[[note]]`, `[[note#Part|alias]]` and `![[image.png]]` to text, an internal link, an image or an include.
  */
-function convertWikiLink({ match, text, collected, lineAt }: InlineMatch): string | undefined {
+function convertWikiLink({ match, text, collected, lineAt, isLinkLabel }: InlineMatch): string | undefined {
   const [tag, embeds, target = '', alias = ''] = match
   const start = match.index
   if (/^\s|\s$|^_?toc_?$/i.test(target) || !/\p{L}|^\d{4}-\d/u.test(target)) return undefined
+  if (isLinkLabel(target)) return undefined
+
   const [page = '', part = ''] = target.split('#')
   const name = page
     .split('/')

@@ -1,4 +1,5 @@
 import type { Dialect } from './dialect.ts'
+
 /** Detects Org saved as Markdown by its `#+` keywords and `*` headings. */
 function isOrg(text: string): boolean {
   return /^#\+(?:title|author|date|options|startup|begin_\w+)\b/im.test(text) && /^\*+ \S/m.test(text)
@@ -50,5 +51,7 @@ function convertInline(line: string): string {
 
 /** Org saved as Markdown. */
 export const org: Dialect = {
-  blocks: [{ detect: isOrg, rewrite: convertOrg }],
+  name: 'org',
+  selectors: { hasPrivateText: isOrg },
+  blocks: [{ rewrite: convertOrg }],
 }

@@ -1,8 +1,7 @@
-import type { BlockContext, DelimiterReplacement, Dialect, InlineMatch } from './dialect.ts'
+import type { BlockContext, Syntax } from './dialect.ts'
 import { isNextMarker, LIST_MARKER } from '../../model/list-markers.ts'
 import { createLineLookup } from '../../text/line-lookup.ts'
 import { escapePipesInComments, RE_CODE_IN_ROW, RE_PIPE } from '../scanner/table-comments.ts'
-import { wrapInElement } from './dialect.ts'
 
 /** A table's delimiter row. */
 const RE_DELIMITERS = /^[ \t>|:]*-[ \t|:-]*$/
@@ -92,11 +91,8 @@ const OPERAND = '(?=[\\d(]|\\p{L}(?!\\p{L})|\\p{L}+\\()'
 /** An emphasized symbol, as in Δ*p*, is not a multiplication. */
 const NOT_EMPHASIZED_SYMBOL = '(?!(\\*{1,2})\\p{L}[\\p{L}\\p{N}]{0,8}\\1(?![\\p{L}\\p{N}(*]))'
 
-/**
- * Plain-text habits that Markdown misreads: multiplication, file globs, significant line breaks, and emphasis without
- * surrounding spaces.
- */
-export const plainTextConventions: Dialect = {
+/** Plain-text habits that Markdown misreads: multiplication, file globs and significant line breaks. */
+export const plainTextConventions: Syntax = {
   blocks: [
     { detect: mayHaveLiteralPipes, rewrite: escapeTablePipes },
     { detect: RE_LETTERED_ITEM, rewrite: convertLetteredLists },
@@ -115,27 +111,5 @@ export const plainTextConventions: Dialect = {
         /(?<=\/)\*{1,2}(?=\/|\.\w)|(?<![^\s/])\*\*(?=\/)|(?<![\p{L}\p{N}_])__[a-z0-9]+(?:_[a-z0-9]+)*__(?=\.\w|\()/gu,
       replace: ({ match }) => match[0].replace(/[*_]/g, '\\$&'),
     },
-    { pattern: /(?<![*\\])(\*{1,2})(?=[^\s*])([^*\n]{1,400})(?<=[^\s*\\])\1(?!\*)/g, replace: fixFlankingEmphasis },
   ],
-}
-
-const RE_PUNCTUATION = /[\p{P}\p{S}]/u
-/** Scripts without spaces between words, and with full-width punctuation. */
-const RE_UNSPACED = /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}\p{Script=Thai}]/u
-
-/**
- * Handles `**「重要」**な`, `` 使う**`let`**を `` and `**Note:**text`, which CommonMark's flanking rules reject because there
- * is no space beside the delimiter. Other emphasis is left to the parser.
- */
-function fixFlankingEmphasis({ match, text }: InlineMatch): DelimiterReplacement | undefined {
-  const [whole, delimiter = '', content = ''] = match
-  const before = text[match.index - 1] ?? ' '
-  const after = text[match.index + whole.length] ?? ' '
-  const isTouching = (edge: string, beside: string) => RE_PUNCTUATION.test(edge) && /[\p{L}\p{N}]/u.test(beside)
-  const [opens, closes] = [isTouching(content[0]!, before), isTouching(content.at(-1)!, after)]
-  const isEmphasis =
-    (opens && RE_UNSPACED.test(before)) ||
-    (closes &&
-      (RE_UNSPACED.test(after) || (delimiter.length === 2 && /\s/.test(before) && /\p{L}[:.!?]$/u.test(content))))
-  return isEmphasis ? wrapInElement(delimiter.length === 2 ? 'strong' : 'em', delimiter.length) : undefined
 }

@@ -7,11 +7,9 @@ import { createLineLookup } from '../../text/line-lookup.ts'
 import { formatPaneStart } from './shared/format-markdown.ts'
 import { isAloneOnLine } from './shared/lines.ts'
 
-/**
- * Detects remark.js and xaringan slides by their properties and content classes. Their speaker notes are handled in
- * `speaker-notes/`.
- */
-const RE_REMARK = /^(?:\?{3}[ \t]*$|class:[ \t]\w|\.[a-z][\w-]*\[)/m
+/** A slide's properties, or a content class. */
+const RE_REMARK = /(?:^|\n---[ \t]*\n)\s*(?:class:[ \t]\w|(?:layout|count): (?:true|false)\b)|\n\.[a-z][\w-]*\[/
+const RE_NOTES = /^\?{3}[ \t]*$/m
 
 const RE_RULE = /^---[ \t]*$/
 const RE_PROPERTY = /^(?:class|name|layout|count|template|exclude|background-(?:image|color|size|position)):(?:[ \t]|$)/
@@ -69,9 +67,21 @@ function matchBrackets(text: string): Map<number, number> {
   return ends
 }
 
-/** remark.js and xaringan slides. */
+function countLines(text: string, pattern: RegExp): number {
+  return text.split('\n').filter(line => pattern.test(line)).length
+}
+
+/** Needs several slides, because an article can have a rule and any one of the markers. */
+function isRemarkDeck(text: string): boolean {
+  const rules = countLines(text, RE_RULE)
+  return (rules > 0 && RE_REMARK.test(text)) || (rules > 1 && (RE_NOTES.test(text) || text.includes('\n\n--\n')))
+}
+
+/** remark.js and xaringan slides. Their speaker notes are handled in `speaker-notes/`. */
 export const remarkSlides: Dialect = {
-  blocks: [{ detect: RE_REMARK, rewrite: convertRemarkSlides }],
+  name: 'remark',
+  selectors: { frontmatter: /xaringan::|^(?:verticalSeparator|revealOptions):/m, markup: [isRemarkDeck] },
+  blocks: [{ detect: text => RE_REMARK.test(text) || RE_NOTES.test(text), rewrite: convertRemarkSlides }],
   // A lone `--` is an incremental step, or a vertical slide in reveal.js.
   line: ({ line, lines, at }) =>
     /^--[ \t]*$/.test(line) && !lines[at - 1]?.trim() && /^(?:\s*$|#)/.test(lines[at + 1] ?? '') ? '' : undefined,

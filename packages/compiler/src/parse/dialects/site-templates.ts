@@ -260,6 +260,20 @@ const RE_UNKNOWN = /^[ \t]*(?:<%.*%>|\[%.*%\]|\{\{\{.*\}\}\}|\{!.*!\})[ \t]*$/
 
 /** Template tags of Hugo, Zola, Jekyll, Hexo, Eleventy and similar generators. */
 export const siteTemplates: Dialect = {
+  name: 'templates',
+  selectors: {
+    markup: [
+      // Hugo, and Zola or MDN.
+      /\{\{[<%]-?\s*[\w/][^\n]{0,500}?(?:[>%]\}\}|=")|\{\{[<%]\s*\w+\s*\n/,
+      /\{\{-?\s*\w+\(\s*(?:\w+=|["'][^\n]{0,200}\)\s*\}\})/,
+      // Liquid. Inside a sentence, other tags may be its subject.
+      /^[ \t>]*\{%-?\s*\w[^\n]*(?:%\}[ \t]*|=["'][^\n]*)$/m,
+      /\{%-?\s*(?:end\w+\s*-?%\}|(?:link|post_url|post_link|asset_\w+|include|cite|data)\s)/,
+      /\{\{-?\s*(?:(?:site|page)\.\w|["'][^{}\n]*\|\s*\w+_url)/,
+      /^[ \t]*\{\{(?:#\w+ [^\n]*|-? ?end -?)\}\}[ \t]*$/m,
+      new RegExp(RE_UNKNOWN, 'm'),
+    ],
+  },
   tags: getTemplateTagEdits,
   line: ({ line, at, collected }) =>
     RE_UNKNOWN.test(line) ? omitTag(collected, { tag: line.trim(), line: at }) : undefined,

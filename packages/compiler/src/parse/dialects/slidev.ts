@@ -27,9 +27,19 @@ function convertSlideFrontmatter(text: string, { isCode }: BlockContext): string
   return lines.join('\n')
 }
 
+function hasPageFrontmatter(text: string): boolean {
+  if (!/^---\s*\n\w+:/m.test(text)) return false
+
+  const isCode = createCodeLineTest(text)
+  return findFrontmatters(text.split('\n'), line => !isCode(line)).length > 0
+}
+
 /** Slidev slides. */
 export const slidev: Dialect = {
-  blocks: [{ detect: /^---\s*\n\w+:/m, rewrite: convertSlideFrontmatter }],
+  name: 'slidev',
+  // The comment that ends a page is its speaker note, and `slide: hide` covers a page.
+  selectors: { hasPrivateText: hasPageFrontmatter },
+  blocks: [{ rewrite: convertSlideFrontmatter }],
 }
 
 const RE_ENTRY = /^([a-z][\w-]*)[ \t]*:(?:[ \t](.*))?$/i

@@ -20,7 +20,7 @@ const KEYS = new Map([
     footer font site suppress-bibliography transition colorSchema selectable codeCopy bareHeadings`,
     isScalar,
   ),
-  ...defineKeys('author authors affiliation affiliations institute tags hide bibliography', isNameList),
+  ...defineKeys('author authors affiliation affiliations institute tags hide bibliography dialect', isNameList),
   ...defineKeys('draft published', value => typeof value === 'boolean'),
   ...defineKeys('references', Array.isArray),
 ])

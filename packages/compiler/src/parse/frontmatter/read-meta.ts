@@ -1,10 +1,12 @@
 import type { ArticleMeta } from '../../model/article-meta.ts'
 import type { FrontmatterFields } from './fields.ts'
+import { closestMatch } from 'leven'
 import { isObject } from '../../model/is-object.ts'
 import { hasOutlineName } from '../../model/outline-name.ts'
 import { parseLanguageTag } from '../../text/prose/language-tag.ts'
 import { hasOnlyNames, looksLikeNames } from '../../text/prose/names.ts'
 import { readInlineReferences } from '../citations/inline-references.ts'
+import { dialects } from '../dialects/registry.ts'
 import { listAffiliations } from './affiliations.ts'
 import { parseAuthorNames, removeAddresses } from './author-names.ts'
 import { parseDate } from './dates.ts'
@@ -27,6 +29,7 @@ const FIELD_READERS: FieldReader[] = [
   readIncremental,
   readScriptFlag,
   readDensity,
+  readDialects,
   readBareHeadings,
   readAdaptation,
   readToolSettings,
@@ -113,6 +116,19 @@ function readDensity(fields: FrontmatterFields): Partial<ArticleMeta> {
   if (density === 'reading' || density === 'slides') return { density }
 
   return rejectField(fields, 'density', 'use talk, reading or slides')
+}
+
+function readDialects(fields: FrontmatterFields): Partial<ArticleMeta> {
+  const { dialect } = fields.data
+  if (dialect === undefined || dialect === null) return {}
+
+  const known = ['gfm', ...dialects.map(({ name }) => name)]
+  const names = [dialect].flat().flatMap(name => (typeof name === 'string' ? name.toLowerCase().split(/,\s*/) : ''))
+  const unknown = names.find(name => !known.includes(name))
+  if (unknown === undefined) return { dialects: names }
+
+  const closest = closestMatch(unknown, known, { maxDistance: 2 })
+  return rejectField(fields, 'dialect', closest ? `did you mean ${closest}?` : `use ${known.toSorted().join(', ')}`)
 }
 
 function readBareHeadings(fields: FrontmatterFields): Partial<ArticleMeta> {

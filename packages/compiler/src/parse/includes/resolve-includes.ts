@@ -3,7 +3,7 @@ import type { IncludeOrigin } from '../../model/mdast.ts'
 import type { BodyContext } from '../context.ts'
 import type { RegionLine } from './extract-region.ts'
 import type { Include } from './parse-include.ts'
-import type { FileLines } from './read-file-lines.ts'
+import type { FileLines, FileProblem } from './read-file-lines.ts'
 import { RE_MARKDOWN } from '../../model/markdown-name.ts'
 import { createText, getEndLine, getStartLine, setPosition, withData } from '../../model/nodes.ts'
 import { INCLUDE_END, INCLUDE_START } from '../../model/sentinel-characters.ts'
@@ -12,6 +12,7 @@ import { replaceCodeLines } from '../../text/code/line-marks.ts'
 import { getLanguageDisplayName } from '../../text/code/resolve-language.ts'
 import { readCodeMarks } from '../code/read-code-marks.ts'
 import { toArticleLine } from '../context.ts'
+import { selectDialects } from '../dialects/select-dialects.ts'
 import { splitFrontMatter } from '../frontmatter/frontmatter.ts'
 import { normalizeSource } from '../normalize-source.ts'
 import { findExposedLines } from '../privacy/find-exposed-lines.ts'
@@ -19,7 +20,7 @@ import { balanceRangeMarkers } from '../privacy/range-markers.ts'
 import { reportTag } from '../report-problems.ts'
 import { checkInclude } from './check-include.ts'
 import { parseFenceFile } from './parse-fence-file.ts'
-import { describeUnreadable, getFileLanguage, parseInclude } from './parse-include.ts'
+import { getFileLanguage, parseInclude } from './parse-include.ts'
 import { readFileLines } from './read-file-lines.ts'
 
 const RE_PLACEHOLDER = new RegExp(`${INCLUDE_START}(\\d+)${INCLUDE_END}`, 'g')
@@ -31,6 +32,12 @@ const RE_EXAMPLE_LANGUAGE = /^(?:$|te?xt|plain|md|markdown|html)/i
 const MAX_INLINE = 80
 /** Stops circular includes. */
 const MAX_INCLUDE_DEPTH = 3
+
+const TOO_LONG_INLINE = `a sentence can include one line of up to ${MAX_INLINE} characters. Put the include on a line of its own`
+const TOO_DEEP: FileProblem = {
+  problem: `included files can be nested ${MAX_INCLUDE_DEPTH} levels deep. Include it from a file higher up, and check that no file includes itself`,
+  isUnread: true,
+}
 
 interface IncludeContext extends BodyContext {
   readCachedLines: (source: string, inclusion: Include) => string[]
@@ -75,6 +82,7 @@ function includeBlocks(inclusion: Include, { position }: Nodes, context: Include
   const included = splitFrontMatter(markdown, context.file)
   const { tree, acceptedLines } = context.readBody(included.body, {
     ...context,
+    dialects: selectDialects(included, { file: address, inherited: context.dialects }),
     depth: context.depth + 1,
     bodyLine: toArticleLine(inclusion.line, context),
     describeLine: line => `${address}:${toFileLine(line + included.bodyLine)}`,
@@ -99,7 +107,7 @@ function includeInFence(node: Code, context: IncludeContext): Code {
   const request = parseFenceFile(node)
   if (!request) return node
 
-  const file = readFileLines(request, context) ?? { problem: describeUnreadable(request.address) }
+  const file = readFileLines(request, context)
   if ('problem' in file)
     return withData(
       { ...node, value: '' },
@@ -125,7 +133,7 @@ function includeInText({ value }: Text, context: IncludeContext): Text {
 
     const content = joinLines(file.lines).trim()
     if (content.length > MAX_INLINE || content.includes('\n')) {
-      reportMissing(inclusion, describeUnreadable(inclusion.address), context)
+      reportMissing(inclusion, TOO_LONG_INLINE, context)
       return ''
     }
     used.push(checkInclude(file, 'verbatim', context))
@@ -166,13 +174,13 @@ function includeInCode(node: Code, context: IncludeContext): Code[] {
  * Loads the requested part of a file, without the lines that are private in the whole file. Returns undefined once it has
  * reported a problem. A block gets the problem of its selection instead, which matters only if it is public.
  */
-function loadLines(inclusion: Include, context: IncludeContext, isInline = false): ReturnType<typeof readFileLines> {
+function loadLines(inclusion: Include, context: IncludeContext, isInline = false): FileLines | FileProblem | undefined {
   const { address } = inclusion
-  const file = context.depth < MAX_INCLUDE_DEPTH ? readFileLines(inclusion, context) : undefined
-  if (!file || 'problem' in file) {
-    if (file && !isInline && !context.isNote) return { problem: `this include is left out: ${file.problem}` }
+  const file = context.depth < MAX_INCLUDE_DEPTH ? readFileLines(inclusion, context) : TOO_DEEP
+  if ('problem' in file) {
+    if (!file.isUnread && !isInline && !context.isNote) return { problem: `this include is left out: ${file.problem}` }
 
-    reportMissing(inclusion, file?.problem ?? describeUnreadable(address), context)
+    reportMissing(inclusion, file.problem, context)
     return undefined
   }
 
@@ -203,6 +211,7 @@ function createPublicLinesReader(context: BodyContext): IncludeContext['readCach
     const fileContext = {
       ...context,
       tool: undefined,
+      dialects: selectDialects({ meta: {}, body: source, bodyLine: 1 }, { file: address, inherited: context.dialects }),
       bodyLine: toArticleLine(includeLine, context),
       describeLine: (line: number) => `${address}:${line + 1}`,
     }

@@ -8,8 +8,10 @@ import type { ClassifyOptions, Findings, PrivacyContext } from './context.ts'
 import { SENTINEL_RANGE } from '../../model/sentinel-characters.ts'
 import { rewriteBlocks } from '../dialects/apply-dialect-rules.ts'
 import { RE_LINE_CONTENT } from '../scanner/spans.ts'
+import { checkNotes } from '../speaker-notes/check-notes.ts'
 import { extractSpeakerNotes } from '../speaker-notes/extract-notes.ts'
 import { markDeckComments } from './comments-as-speaker-notes.ts'
+import { addWarnings } from './context.ts'
 import { removeHiddenLines } from './hidden-lines-in-other-formats.ts'
 import { removeHiddenRanges } from './hidden-ranges.ts'
 import { removeHiddenSpans } from './hidden-spans.ts'
@@ -66,18 +68,21 @@ export function classifySource(source: string, options: ClassifyOptions): Classi
   return { ...findings, text, hiddenText, privateFootnotes }
 }
 
-function convertToMarkdown(text: string, { privateIds, tool, findings }: PrivacyContext): string {
-  const converted = rewriteBlocks(text, privateIds)
+function convertToMarkdown(text: string, context: PrivacyContext): string {
+  const { tool, findings } = context
+  const converted = rewriteBlocks(text, context)
   findings.conversion = { before: text, after: markDeckComments(converted, tool) }
   return findings.conversion.after
 }
 
-function separateSpeakerNotes(text: string, { isNote, findings }: PrivacyContext): string {
+function separateSpeakerNotes(text: string, context: PrivacyContext): string {
+  const { isNote, findings } = context
   if (isNote) return text
 
-  const { text: publicText, ...extracted } = extractSpeakerNotes(text)
+  const { text: publicText, spans, ...extracted } = extractSpeakerNotes(text)
   const isNoteLine = createRemovedLineTest(text, publicText)
   Object.assign(findings, extracted)
+  addWarnings(checkNotes(text, spans, context), text, context)
   findings.nearMisses = findings.nearMisses.filter(({ line }) => !isNoteLine(line))
 
   return publicText

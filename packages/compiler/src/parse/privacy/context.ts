@@ -5,7 +5,7 @@ import type { BodyContext } from '../context.ts'
 import type { ExtractedNotes } from '../speaker-notes/extract-notes.ts'
 import { createLineLookup } from '../../text/line-lookup.ts'
 
-export type ClassifyOptions = Pick<BodyContext, 'privateIds' | 'isNote' | 'tool'>
+export type ClassifyOptions = Pick<BodyContext, 'dialects' | 'privateIds' | 'isNote' | 'tool'>
 
 export interface Findings extends Omit<ExtractedNotes, 'text'> {
   /** The lines that start inside an HTML comment. */

@@ -1,7 +1,7 @@
-import type { BlockContext } from '../dialect.ts'
+import type { BlockContext, Dialect } from '../dialect.ts'
 import { getTextBelow } from '../shared/lines.ts'
 
-export const RE_DEFINITIONS = /^ {0,3}:[ \t]+\S/m
+const RE_DEFINITIONS = /^ {0,3}:[ \t]+\S/m
 const RE_DEFINITION = /^( {0,3}):[ \t]+(\S.*)$/
 /** A line that starts another block, so it can't be a term. */
 const RE_NO_TERM = /^(?: {4}|\t)|^[ \t]*(?:$|[#>|:]|[-*+][ \t]|\d+[.)][ \t]|`{3}|~{3}|<\/?[a-z]|\[[^\]]+\]:)/i
@@ -16,7 +16,7 @@ function needsSeparateItems(lines: string[], first: number): boolean {
 }
 
 /** Converts Pandoc, MkDocs and kramdown definition lists to "**term** – definition" items, preserving line numbers. */
-export function convertDefinitionLists(text: string, { isCode }: BlockContext): string {
+function convertDefinitionLists(text: string, { isCode }: BlockContext): string {
   const lines = text.split('\n')
   let term: number | undefined
   let hasSeparateItems = false
@@ -58,4 +58,11 @@ export function convertDefinitionLists(text: string, { isCode }: BlockContext): 
     lines[i] = `${hasSeparateItems ? '-' : ' '} ${definition}`
   })
   return lines.join('\n')
+}
+
+export const definitionLists: Dialect = {
+  name: 'definition-lists',
+  // A term is a paragraph of one line.
+  selectors: { markup: [/(?<=^|\n\n)[^\s#>|:][^\n]{0,200}\n\n? {0,3}:[ \t]+\S/] },
+  blocks: [{ detect: RE_DEFINITIONS, rewrite: convertDefinitionLists }],
 }

@@ -23,18 +23,21 @@ const RE_PERHAPS_MARKDOWN = new RegExp(
 
 /** Ignores comments, because a directive can quote anything. */
 const matchesOutsideComments = (text: string, pattern: RegExp) => pattern.test(removeHtmlComments(text))
+const lacksMarkdown = (text: string) => !matchesOutsideComments(text, RE_MARKDOWN)
 
 /**
  * Text copied from a PDF: it is hard-wrapped, its headings are unformatted, and page headers and numbers interrupt
  * sentences.
  */
 export const pdf: Dialect = {
-  blocks: [{ detect: text => !matchesOutsideComments(text, RE_MARKDOWN), rewrite: convertPdfText }],
+  name: 'pdf-text',
+  selectors: { markup: [text => lacksMarkdown(text) && convertPdfText(text) !== text] },
+  blocks: [{ detect: lacksMarkdown, rewrite: convertPdfText }],
 }
 
 /** Blanks page headers, footers and numbers without changing any offsets. */
 export function blankHeadersAndFooters(text: string): string {
-  return matchesOutsideComments(text, RE_MARKDOWN) ? text : removePageLines(text).text
+  return lacksMarkdown(text) ? removePageLines(text).text : text
 }
 
 function removePageLines(text: string): { text: string; rows: PdfRow[]; hasPages: boolean } {

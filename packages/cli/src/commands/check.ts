@@ -117,7 +117,7 @@ function removeDuplicates(problems: Problem[]): Problem[] {
 }
 
 function summarizeDeck(
-  { article, citedArticle, title, language, slides, minutes, slideList = [], omitted }: CompiledDeck,
+  { article, citedArticle, title, language, dialects, slides, minutes, slideList = [], omitted }: CompiledDeck,
   flags: { review?: boolean; omitted?: boolean },
 ) {
   return {
@@ -125,6 +125,7 @@ function summarizeDeck(
     source: citedArticle?.article,
     title,
     language,
+    dialects,
     slides,
     minutes,
     slideList: slideList.map(({ lines = [], passage = [], ...slide }) => ({
@@ -147,6 +148,13 @@ function formatOmittedList({ article, omitted = [] }: CompiledDeck): string {
   return omitted.length > 0 ? omitted.map(formatOmitted).join('\n') : `${article}: no text is left out`
 }
 
+function describeDialects({ article, dialects = [] }: CompiledDeck): string[] {
+  const names = dialects.map(({ name, reason }) => `${name} (${reason})`)
+  return names.length > 0
+    ? [`${article}: read with the ${names.length > 1 ? 'dialects' : 'dialect'} ${names.join(', ')}`]
+    : []
+}
+
 function describeMatches(notices: Problem[]): string {
   const labels = notices
     .filter(({ code }) => code === 'labels-not-checked')
@@ -163,6 +171,7 @@ function describeMatches(notices: Problem[]): string {
 export default defineSubcommand({
   name: 'check',
   notes: [
+    'It names the Markdown dialects that apply to each file, and what selected them.',
     'Exits with code 1 if there is an error or, with `--strict`, a warning. A possible leak is an error. Notices never fail.',
     "For an outline, it compares numbers, names, quotations and code with the article. It doesn't check meaning: " +
       'read the output of `--review` for that.',
@@ -170,7 +179,7 @@ export default defineSubcommand({
       "lists speaker notes or hidden text, and doesn't affect the exit code.",
     'With `--json`, stdout is one object with `ok`, `problems`, `notices` and `decks`. A problem has `severity` ' +
       '(`error` or `warning`), `code` and `message`, and `file` and `line` where they are known. A notice has the ' +
-      'same without `severity`. A deck has `article`, `title`, `language`, `slides`, `minutes` and `slideList`, ' +
+      'same without `severity`. A deck has `article`, `title`, `language`, `slides`, `minutes`, `dialects` (each with `name` and `reason`) and `slideList`, ' +
       "whose entries have `title`, `line`, `layout` and `words`. An outline's deck adds `source`, and its slides " +
       '`cites` and, with `--review`, `review`. With `--omitted`, a deck adds `omitted`, whose entries have `file`, ' +
       '`section`, `excerpt`, `words`, `isPartial` and, except in an imported document, `line`.',
@@ -233,6 +242,7 @@ export default defineSubcommand({
     problems.forEach(problem => console.error(formatProblem(problem)))
     if (problems.some(problem => problem.severity === 'error' && isLeak(problem))) console.error(FALSE_ALARM_HINT)
     summary.forEach(logSummary)
+    decks.flatMap(describeDialects).forEach(logSummary)
     mergeCodeSummaries(decks).forEach(logSummary)
     if (decks.length === 1) decks[0]!.textSummary.forEach(logSummary)
     logSummary(

@@ -116,6 +116,7 @@ export async function compileArticle(input: string | ArticleSource, options: Art
     slides: deck.slides.length,
     minutes: deck.minutes,
     duration: deck.duration,
+    dialects: deck.dialects,
     textSummary: summarizeText(deck, sources, options),
     codeSummary: summarizeCodeFiles(deck, sources),
     links: deck.links,

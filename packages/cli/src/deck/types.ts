@@ -34,6 +34,7 @@ export interface CompiledDeck extends ArticleSource, Pick<Deck, 'links' | 'linkT
   minutes: number
   /** The exact time of a timed talk, such as "9 min 12 s". */
   duration?: string
+  dialects?: Deck['dialects']
   /** Lines that say how many passages are left out. */
   textSummary: string[]
   /** `file:line: message`, in line order. */

@@ -56,7 +56,7 @@ export async function buildEditorDeck(
   const opened = openOutline(request.source, file, files, missing)
   const source = opened?.outline.markdown ?? request.source
   const assets: Record<string, string> = {}
-  const findText = (address: string) => files.readText(address)
+  const findText = files.createTextLookup()
   const assetRequests = collectAssetRequests(source, file, findText)
   // Until a diagram is redrawn for its new neighbours, the compiler uses its last drawing.
   const latest = new Map([...diagrams].map(([key, drawings]) => [splitDiagramContext(key).source, drawings]))

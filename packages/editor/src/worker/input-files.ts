@@ -1,5 +1,5 @@
 import type { create } from 'fontkit'
-import type { FoundImage, ImageLookup, PhotoLookup } from '#compiler'
+import type { FoundImage, ImageLookup, PhotoLookup, TextLookup } from '#compiler'
 import type { FontLookup } from '#compiler/branding'
 import type { CropJob } from '#formats/images'
 import type { InputFile } from './types.ts'
@@ -114,6 +114,14 @@ export class InputFiles {
   readText(url: string): string | undefined {
     const path = this.#resolvePath(url)
     return path && decodeIncludedText(this.#bytes.get(path)!)
+  }
+
+  createTextLookup(): TextLookup {
+    const names = new Set([...this.#bytes.keys()].flatMap(path => path.split('/')))
+    const findText: TextLookup = url => this.readText(url)
+    findText.hasProjectFile = name => names.has(name)
+
+    return findText
   }
 
   #addDrawing(source: string, file: string, findPhoto?: PhotoLookup): FoundImage | undefined {

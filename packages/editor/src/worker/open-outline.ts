@@ -22,7 +22,7 @@ function readCited({ source, sourceLine }: Outline, file: string, files: InputFi
     const cited = readCitedArticle(text, {
       file: source,
       isImported: isDocument(source),
-      findText: url => files.readText(url),
+      findText: files.createTextLookup(),
       findImage: files.createImageLookup({}, missing),
       findPrivateImage: files.createImageLookup({}, missing),
       findFont: files.createFontLookup({}, missing),

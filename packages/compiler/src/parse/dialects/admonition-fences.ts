@@ -1,5 +1,6 @@
 import type { Dialect } from './dialect.ts'
 import { visitFences } from '../scanner/visit-fences.ts'
+import { containers } from './colon-directives.ts'
 import { formatContainerOpening } from './shared/format-markdown.ts'
 import { getTagTitle, parseTagArguments } from './shared/tag-arguments.ts'
 
@@ -36,5 +37,6 @@ function convertAdmonitionFences(text: string): string {
 export const admonitionFences: Dialect = {
   name: 'admonition-fences',
   selectors: { fence: RE_ADMONITION_FENCE },
+  extends: [containers],
   blocks: [{ detect: RE_ADMONITION_FENCE, rewrite: convertAdmonitionFences }],
 }

@@ -36,6 +36,22 @@ it.each([
   expect(text).not.toMatch(/ZQ|1%/)
 })
 
+it.each([
+  ['$\\displaystyle \\frac{x}{7}$', 'x/7', '$$\\frac{x}{7}$$'],
+  ['$$\\frac{x}{7}$$', 'x/7', '$$\\frac{x}{7}$$'],
+  ['\\begin{equation*}x\\end{equation*}', '<IPython.core.display.Math object>', '\\begin{equation*}x'],
+  ['$\\frac{x}$', 'x', '![]('],
+  ['$\\unknown{x}$', 'x', '![]('],
+  ['$y = x^2$', '<Figure size 640x480 with 1 Axes>', '![]('],
+  ['\\begin{tabular}{l}x\\end{tabular}', 'x', '![]('],
+])('converts a result with a picture, the LaTeX %s and the text %s', async (latex, plain, expected) => {
+  const result = display({ 'image/png': 'iVBORw0KGgo=', 'text/latex': latex, 'text/plain': plain })
+  const { text } = await importCells(code('run(1)', [result]))
+
+  expect(text).toContain(expected)
+  expect(text.includes('![](')).toBe(expected === '![](')
+})
+
 it('starts a slide at slide and subslide cells only', async () => {
   const types = { One: '-', Two: 'fragment', Three: 'slide', Four: 'subslide' }
   const { text } = await importCells(

@@ -3,7 +3,7 @@ import type { WarningSink } from '../types.ts'
 import type { FrameContext } from './data-frames.ts'
 import type { MimeBundle, NotebookOutput } from './schema.ts'
 import { strToU8 } from 'fflate'
-import { RE_EMBEDDED_IMAGE } from '#compiler/source'
+import { RE_EMBEDDED_IMAGE, renderFormula } from '#compiler/source'
 import { serializeImported } from '../serialize-markdown.ts'
 import { convertDataFrames } from './data-frames.ts'
 import { multilineSchema } from './schema.ts'
@@ -27,6 +27,10 @@ const IMAGE_TYPES = {
 }
 /** What a plotting call returns, such as `[<matplotlib.lines.Line2D at 0x7f>]`. */
 const RE_PLOT_OBJECT = /^[[(]?(?:<(?:matplotlib|Axes|Figure|BarContainer|seaborn)|Text\()/
+/** The text of a result that has no notation, such as a figure or an image. Its LaTeX is at most a caption. */
+const RE_OPAQUE_OBJECT = /^(?:[[(]?<(?!IPython\.core\.display\.(?:Math|Latex) )[a-z]|Graphics|Plot\b)/i
+/** One formula in dollars, in brackets, or in an environment. */
+const RE_FORMULA = /^(?:\$\$?([^$]+)\$\$?|\\\[([^$]+)\\\]|(\\begin\{(?:equation|align|gather|eqnarray)[^$]+))$/
 const RE_INTERACTIVE = /^application\/(?:vnd\.|javascript|pdf)|^text\/html/
 /** Of text output. More wouldn't fit below a short cell. */
 const MAX_ROWS = 12
@@ -78,22 +82,40 @@ function convertText(content: string, warnings: WarningSink): ConvertedOutput[] 
   return [{ kind: 'text', content: serializeImported([{ type: 'code', lang: 'text', meta: 'output', value }]) }]
 }
 
+/** Returns a result's LaTeX as a display formula, if it is one that KaTeX can draw in full. */
+function convertFormula(bundle: MimeBundle): string | undefined {
+  const match = RE_FORMULA.exec(readText(bundle, 'text/latex')?.trim() ?? '')
+  if (!match) return undefined
+
+  const tex = match
+    .slice(1)
+    .join('')
+    .replace(/^\\displaystyle\s/, '')
+    .trim()
+  const rendered = renderFormula({ tex, source: tex, isDisplay: true }, new Map())
+  return rendered?.guesses.length === 0 ? `$$${tex}$$` : undefined
+}
+
 function convertBundle(bundle: MimeBundle, context: OutputContext): ConvertedOutput[] {
   const { images, warnings } = context
   const toImages = (urls: (string | undefined)[]) =>
     urls.flatMap((url): ConvertedOutput[] => (url ? [{ kind: 'image', content: `![](${url})` }] : []))
-  const own = toImages([storeImage(bundle, images)])
-  if (own.length > 0) return own
+  const text = readText(bundle, 'text/plain') ?? ''
   const html = readText(bundle, 'text/html') ?? ''
+  const formula = convertFormula(bundle)
+  // SymPy also saves a small picture of each formula.
+  const own = formula && !RE_OPAQUE_OBJECT.test(text) ? [] : toImages([storeImage(bundle, images)])
+  if (own.length > 0) return own
+
   const embedded = toImages(
     Array.from(html.matchAll(RE_EMBEDDED_IMAGE), ([, type, data]) => storeImage({ [`image/${type}`]: data }, images)),
   )
   const tables = /<table\b/i.test(html) && convertDataFrames(html.replace(RE_EMBEDDED_IMAGE, ''), context)
   if (tables || embedded.length > 0) return tables ? [{ kind: 'markdown', content: tables }, ...embedded] : embedded
-  const formula = /^\$\\displaystyle ([^$]*)\$$/.exec(readText(bundle, 'text/latex') ?? '')?.[1]
-  const markdown = formula ? `$$${formula}$$` : (readText(bundle, 'text/markdown') ?? readText(bundle, 'text/latex'))
+
+  const markdown = formula ?? readText(bundle, 'text/markdown') ?? readText(bundle, 'text/latex')
   if (markdown) return [{ kind: 'markdown', content: markdown }]
-  const text = readText(bundle, 'text/plain') ?? ''
+
   const isInteractive = Object.keys(bundle).some(type => RE_INTERACTIVE.test(type))
   // matplotlib's notebook backend sends a script before the image.
   if (isInteractive && !readText(bundle, 'application/javascript')?.includes('window.mpl'))

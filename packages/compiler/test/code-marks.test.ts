@@ -118,6 +118,7 @@ describe('line numbers', () => {
       'js {linenos=table,linenostart=9}',
       '{.js .numberLines startFrom="9"}',
       'js=9',
+      'js=9!',
     ].map(info => fence(info)),
     fence('{code-block} js', ':linenos:\n:lineno-start: 9\n\na\nb\nc'),
     '{% highlight js linenos linenostart=9 %}\na\nb\nc\n{% endhighlight %}',

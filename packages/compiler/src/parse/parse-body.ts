@@ -9,7 +9,13 @@ import { getLineOffsets } from '../text/line-lookup.ts'
 import { applyCodeOptions } from './code/apply-code-options.ts'
 import { stripCodeAnnotations } from './code/strip-code-annotations.ts'
 import { toArticleLine } from './context.ts'
-import { appendInlineFootnotes, rewriteInline, rewriteLines, rewriteTags } from './dialects/apply-dialect-rules.ts'
+import {
+  appendInlineFootnotes,
+  rewriteInline,
+  rewriteLines,
+  rewriteParsedBlocks,
+  rewriteTags,
+} from './dialects/apply-dialect-rules.ts'
 import { reportUnselectedDialects } from './dialects/report-unselected.ts'
 import { createCollectedContent } from './dialects/shared/collected-content.ts'
 import { convertSlidevPages } from './dialects/slidev.ts'
@@ -65,6 +71,7 @@ const TREE_PASSES: TreePass[] = [
   readWindowsPaths,
   removePrivateFootnotes,
   markTocHeadings,
+  rewriteParsedBlocks,
   // Included blocks have been through every pass. Only those below see them again, beside their new neighbours.
   resolveIncludes,
   applyCodeOptions,

@@ -5,8 +5,8 @@ const RE_LANGUAGE = /^(?:\{\s*\.?(?!(?:all|none|hide)\s*[|}])[a-z])?[^\s,:={}[\]
 const SHORTHANDS: [pattern: RegExp, replacement: string][] = [
   // knitr's `{r setup}`.
   [/^(\{[a-z]\w*)[ ,]+([\w.-]+)(?=\s*[,}])/i, '$1 label=$2'],
-  // HackMD's `js=` and `js=9`.
-  [/^(\w+)=(\d*)$/, '$1 line-numbers=$2'],
+  // HedgeDoc's `js=`, `js=9` and `js=+`. Its `!` wraps long lines, as a slide always does.
+  [/^([\w#+-]*)!?=(\d*)\+?!?(?=$| +\[)/, '$1 line-numbers="$2"'],
   // Rehype Pretty Code's first number.
   [/\bshowLineNumbers\{(\d+)\}/, 'showLineNumbers=$1'],
   // Expressive Code's label for marked lines, which becomes an option of its own.

@@ -1,5 +1,6 @@
+import type { RootContent } from 'mdast'
 import type { TextEdit } from '../../text/apply-edits.ts'
-import type { BodyContext } from '../context.ts'
+import type { BodyContext, TreeContext } from '../context.ts'
 import type { CodeLineTest } from '../scanner/find-code.ts'
 import type { InlineMatch, InlineRule } from './dialect.ts'
 import GithubSlugger from 'github-slugger'
@@ -170,4 +171,9 @@ export function appendInlineFootnotes(text: string, context: BodyContext): strin
     definitions += `\n\n[^note-${index + 1}]: ${rewriteInline(footnote, context)}`
 
   return text + definitions
+}
+
+/** Applies the rules that need the parsed blocks. */
+export function rewriteParsedBlocks(blocks: RootContent[], context: TreeContext): RootContent[] {
+  return context.dialects.syntaxes.reduce((rewritten, { tree }) => tree?.(rewritten, context) ?? rewritten, blocks)
 }

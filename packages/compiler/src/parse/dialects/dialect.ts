@@ -1,4 +1,6 @@
+import type { RootContent } from 'mdast'
 import type { TextEdit } from '../../text/apply-edits.ts'
+import type { TreeContext } from '../context.ts'
 import type { CodeLineTest } from '../scanner/find-code.ts'
 import type { SpanLookup } from '../scanner/spans.ts'
 import type { CollectedContent } from './shared/collected-content.ts'
@@ -44,6 +46,8 @@ export interface Syntax {
   line?: (line: LineContext) => string | undefined
   /** Rules for inline syntax. */
   inline?: InlineRule[]
+  /** Rewrites the parsed blocks. */
+  tree?: (blocks: RootContent[], context: TreeContext) => RootContent[]
 }
 
 export interface BlockContext {

@@ -12,6 +12,7 @@ import { deckset } from './deckset.ts'
 import { docsify, javascriptInfo, microsoftLearn, vuepress } from './documentation-sites.ts'
 import { figures } from './figures.ts'
 import { github } from './github.ts'
+import { hedgedoc } from './hedgedoc.ts'
 import { highlights } from './highlights.ts'
 import { html } from './html.ts'
 import { includeLines } from './include-lines.ts'
@@ -24,6 +25,7 @@ import { mathFences } from './math-fences.ts'
 import { mdx } from './mdx.ts'
 import { mkdocs } from './mkdocs.ts'
 import { myst } from './myst.ts'
+import { notion } from './notion.ts'
 import { obsidian } from './obsidian.ts'
 import { org } from './org.ts'
 import { definitionLists } from './pandoc/definition-lists.ts'
@@ -49,6 +51,7 @@ export const syntaxes: readonly Syntax[] = [
   org,
   pdf,
   // HTML, components and templates.
+  notion,
   html,
   components,
   mdx,
@@ -81,6 +84,7 @@ export const syntaxes: readonly Syntax[] = [
   microsoftLearn,
   javascriptInfo,
   blogPlatforms,
+  hedgedoc,
   directives,
   containers,
   github,

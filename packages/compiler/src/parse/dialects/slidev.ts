@@ -1,6 +1,7 @@
 import type { ClassifiedSource } from '../privacy/classify.ts'
 import type { BlockContext, Dialect } from './dialect.ts'
 import { SLOT_MARKER } from '../../model/sentinel-characters.ts'
+import { RE_MAGIC_MOVE, unwrapMagicMove } from '../code/unwrap-magic-move.ts'
 import { parseDirective } from '../directives/parse-directive.ts'
 import { createCodeLineTest } from '../scanner/find-code.ts'
 
@@ -38,8 +39,8 @@ function hasPageFrontmatter(text: string): boolean {
 export const slidev: Dialect = {
   name: 'slidev',
   // The comment that ends a page is its speaker note, and `slide: hide` covers a page.
-  selectors: { hasPrivateText: hasPageFrontmatter },
-  blocks: [{ rewrite: convertSlideFrontmatter }],
+  selectors: { hasPrivateText: hasPageFrontmatter, fence: RE_MAGIC_MOVE },
+  blocks: [{ rewrite: convertSlideFrontmatter }, { detect: /magic-move/, rewrite: unwrapMagicMove }],
 }
 
 const RE_ENTRY = /^([a-z][\w-]*)[ \t]*:(?:[ \t](.*))?$/i
@@ -47,7 +48,7 @@ const RE_CONTINUATION = /^(?:[ \t]+\S|- |#)/
 const RE_QUOTED = /^(["'])(.*?)\1/
 const RE_SLOT = /^::[ \t]*([\w.-]+)[ \t]*::[ \t]*$/
 const RE_HEADING = /^\s*#{1,6}[ \t]/
-const RE_PRIVATE_DIRECTIVE = /<!--\s*slide:[^<>]*\b(?:hide|skip)\b/i
+export const RE_PRIVATE_DIRECTIVE: RegExp = /<!--\s*slide:[^<>]*\b(?:hide|skip)\b/i
 /** The layouts that follow from a page's image and slots. */
 const RE_IMPLIED_LAYOUT = /^(?:default|image(?:-left|-right)?|two-cols(?:-header)?)$/
 

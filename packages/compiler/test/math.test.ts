@@ -217,7 +217,7 @@ it.each(['. . .', '| b \\rangle'])('keeps the line "%s" of a formula, which is a
 it.each([
   ['a = b \\tag{3}', '$a = b \\qquad\\text{(3)}$'],
   ['\\begin{equation*} a = b \\end{equation*}', '$a = b$'],
-  ['\\begin{gather} a = b \\end{gather}', '$\\begin{gathered} a = b \\end{gathered}$'],
+  ['\\begin{gather} a = b \\end{gather}', '$\\begin{gathered} a = b \\qquad\\text{(1)}\\end{gathered}$'],
 ])('makes %s valid inline math in a list', (tex, expected) => {
   expect(compileDeck(`## A\n\n- So:\n\n  $$${tex}$$\n- Done`).text).toContain(expected)
 })

@@ -35,9 +35,9 @@ describe('a formula', () => {
   it.each([
     [3, []],
     [9, ['formula-shrunk']],
-  ])('of %i tall lines gets the notices %j', (count, codes) => {
-    const lines = String.raw`&= \sum_{i=1}^n x_i \\`.repeat(count)
-    const { notices } = compileTopic(String.raw`$$\begin{aligned}${lines}\end{aligned}$$`)
+  ])('of %i tall cases gets the notices %j', (count, codes) => {
+    const lines = String.raw`\sum_{i=1}^n x_i \\`.repeat(count)
+    const { notices } = compileTopic(String.raw`$$\begin{dcases}${lines}\end{dcases}$$`)
 
     expect(notices.map(({ code }) => code)).toEqual(codes)
   })

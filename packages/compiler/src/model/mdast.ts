@@ -30,6 +30,8 @@ export interface RenderedFormula {
   lineBreaks?: number
   /** Written as a display formula. In a list or a quotation, its node is inline all the same. */
   isDisplay?: boolean
+  /** Some of the rows of a formula that was split. */
+  isPart?: boolean
 }
 
 /** An inline formula; `value` is its TeX. Node names follow mdast-util-math. */

@@ -8,9 +8,12 @@ import { createText, getStartLine, mergeTextNodes } from '../model/nodes.ts'
 import { FORMULA_END, FORMULA_LINE, FORMULA_START } from '../model/sentinel-characters.ts'
 import { isParent, rewriteTree } from '../model/tree.ts'
 import { parseMarkdown } from '../parse/markdown/parse.ts'
+import { createEquationNumberer } from '../text/math/number-equations.ts'
 import { extractMacros, renderFormula, stackLines } from '../text/math/render-formula.ts'
 
 const RE_PLACEHOLDER = new RegExp(`${FORMULA_START}(\\d+)${FORMULA_END}(?:\\s*${FORMULA_LINE})*`, 'g')
+const RE_DISPLAY_ENVIRONMENT =
+  /^\s*(?:\\displaystyle\s*)?\\begin\{(?:equation|align|gather|eqnarray|multline|flalign|displaymath|split|subequations|CD)/
 
 /** Replaces placeholders in the tree with math nodes. Formulas that KaTeX rejects become code, with a warning. */
 export function restoreFormulas(article: Article): Article {
@@ -20,6 +23,7 @@ export function restoreFormulas(article: Article): Article {
   const macros: Macros = new Map(article.hiddenMacros)
   const bare = formulas.map(formula => ({ ...formula, tex: extractMacros(formula.tex, macros) }))
 
+  const numberEquations = createEquationNumberer()
   const reported = new Set<string>()
   const reportGuess = ({ name, isConventional }: GuessedMacro, node: Nodes) => {
     if (reported.has(name)) return
@@ -35,7 +39,8 @@ export function restoreFormulas(article: Article): Article {
     const stacked = stackLines(formula)
     const result = (stacked && renderFormula(stacked, macros)) ?? renderFormula(formula, macros)
     if (result) {
-      const { guesses, ...rendered } = result
+      const { guesses, ...unnumbered } = result
+      const rendered = formula.isDisplay ? numberEquations(unnumbered) : unnumbered
       for (const guess of guesses) reportGuess(guess, node)
       return [
         {
@@ -59,7 +64,10 @@ export function restoreFormulas(article: Article): Article {
     const out: Nodes[] = []
     let from = 0
     for (const match of value.matchAll(RE_PLACEHOLDER)) {
-      out.push(createText(value.slice(from, match.index)), ...renderPlaceholder(bare[Number(match[1])]!, node))
+      const formula = bare[Number(match[1])]!
+      // Notebooks put display environments in single dollars too.
+      const isDisplay = formula.isDisplay || (RE_DISPLAY_ENVIRONMENT.test(formula.tex) && isSetApart(formula, match))
+      out.push(createText(value.slice(from, match.index)), ...renderPlaceholder({ ...formula, isDisplay }, node))
       from = match.index + match[0].length
     }
     return from === 0 ? [node] : [...out, createText(value.slice(from))]
@@ -82,6 +90,13 @@ export function restoreFormulas(article: Article): Article {
     directives: article.directives.map(directive => restoreCredit(directive, formulas)),
     slideDirectives: article.slideDirectives.map(directive => restoreCredit(directive, formulas)),
   }
+}
+
+/** Whether a formula has several lines, or starts and ends its line. */
+function isSetApart({ source }: SourceFormula, { 0: placeholder, index, input }: RegExpExecArray): boolean {
+  const end = index + placeholder.length
+  const isAlone = (input[index - 1] ?? '\n') === '\n' && /^[.,;]?(?:\n|$)/.test(input.slice(end, end + 2))
+  return isAlone || source.includes('\n')
 }
 
 /** A credit is plain text, so it keeps a formula's source. */

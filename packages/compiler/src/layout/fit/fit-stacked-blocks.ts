@@ -11,9 +11,12 @@ import { excludeExcerpts } from '../selection/excerpts.ts'
 import { condense, explainsFormula, isAuthorsChoice } from '../selection/shorten-text.ts'
 import { reportShortened, setSlideSize, SPARE_HEIGHT } from './fit-text.ts'
 import { getAvailableHeight } from './fit-title.ts'
+import { splitFormula } from './split-formula.ts'
 
 /** Smallest scale for a formula. */
 const MIN_FORMULA_SCALE = 0.7
+/** A formula that would need a smaller scale for its height is split between its rows. */
+const MIN_UNSPLIT_SCALE = 0.9
 /** In em. A wider formula would be smaller than body text on one line, so it wraps if there is room. */
 const MAX_LINE_WIDTH = columns.full / body.size
 /** Browsers may need slightly more width than KaTeX's boxes report. */
@@ -106,9 +109,12 @@ export function fitStack(slide: Slide, context: FitContext, refit: Refitter): Sl
       measureBlocks(some, columns.full, body, 'small') <=
       (formulas.length > 0 ? availableHeight * MAX_TEXT_SHARE : availableHeight),
   )
+  const left = availableHeight - measureBlocks(shown, columns.full, body, 'small') - gaps.block * formulas.length
+  const parts = splitAtFormulaRows(slide, left)
+  if (parts) return parts.flatMap(refit)
+
   if (moved.some(isAuthorsChoice)) reportShortened('text', slide.source.first, context)
   const blocks = sortByOrder([...formulas, ...shown])
-  const left = availableHeight - measureBlocks(shown, columns.full, body, 'small') - gaps.block * formulas.length
   const getScale = (measured: RootContent[]) =>
     Math.min(getFormulaScale(measured, width), left / measureBlocks(measured, columns.full, body, 'small'))
   const scale = formulas.length > 0 ? Math.max(getScale(formulas), getScale(formulas.map(preventWrapping))) : 1
@@ -118,6 +124,20 @@ export function fitStack(slide: Slide, context: FitContext, refit: Refitter): Sl
       'small',
     ),
   ]
+}
+
+/** Continues a formula on further slides if it is too tall for the room below its introduction, in px. */
+function splitAtFormulaRows(slide: Slide, room: number): Slide[] | undefined {
+  const formula = slide.body.at(-1)
+  if (formula?.type !== 'math' || slide.isVerbatim) return undefined
+
+  // A formula that must shrink for its width needs less height too.
+  const scale = getFormulaScale([formula], columns.full / body.small)
+  if (formula.data.height * body.small * Math.min(scale, MIN_UNSPLIT_SCALE) <= room) return undefined
+
+  const size = body.small * scale
+  const [first, ...others] = splitFormula(formula, room / size, getAvailableHeight(slide) / size) ?? []
+  return first && splitSlide(slide, [slide.body.with(-1, first), ...others.map(part => [part])])
 }
 
 export function headingToLabel(block: RootContent): RootContent {

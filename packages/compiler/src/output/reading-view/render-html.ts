@@ -6,7 +6,6 @@ import type { InlineMath, Math, RubyNode, ScriptNode } from '../../model/mdast.t
 import type { SpanningCell } from '../../model/merged-cells.ts'
 import type { CalloutMarker } from '../../text/code/callout-markers.ts'
 import { toHtml } from 'hast-util-to-html'
-import katex from 'katex'
 import { defaultHandlers, toHast } from 'mdast-util-to-hast'
 import { sizeCellImages } from '../../layout/layouts/cell-images.ts'
 import { splitIntoGalleries } from '../../layout/layouts/gallery.ts'
@@ -20,7 +19,7 @@ import { rewriteTree } from '../../model/tree.ts'
 import { isCalloutList, listCalloutMarkers, removeCalloutMarkers } from '../../text/code/callout-markers.ts'
 import { getSignedText, hasDiffMarks } from '../../text/code/line-marks.ts'
 import { resolveBlockLanguage } from '../../text/code/resolve-language.ts'
-import { toInlineTex } from '../../text/math/render-formula.ts'
+import { renderMathmlMarkup } from '../../text/math/render-mathml-markup.ts'
 import { describeDrawing } from '../describe-drawing.ts'
 import { getImageStyles } from '../image-styles.ts'
 
@@ -52,13 +51,6 @@ export interface HtmlRenderOptions {
 
 type RawNode = ElementContent & { type: 'raw' }
 const createRawNode = (value: string) => ({ type: 'raw', value }) as unknown as RawNode
-
-/** Renders MathML, which needs no style sheet or fonts. */
-function renderFormula(tex: string, isDisplay: boolean): RawNode {
-  return createRawNode(
-    katex.renderToString(tex, { output: 'mathml', displayMode: isDisplay, throwOnError: false, strict: false }),
-  )
-}
 
 function createElement(tagName: string, properties: Properties, children: ElementContent[]): ElementContent {
   return { type: 'element', tagName, properties, children }
@@ -145,8 +137,8 @@ function renderCode(node: Code, parent: Parents | undefined, { highlight }: Html
 /** Renders blocks as HTML. Text is escaped: the only markup is what the Markdown structure produces. */
 export function renderHtml(blocks: readonly RootContent[], options: HtmlRenderOptions): string {
   const handlers = {
-    inlineMath: (_: State, { data }: InlineMath) => renderFormula(toInlineTex(data.tex), false),
-    math: (_: State, { data }: Math) => createElement('p', {}, [renderFormula(data.tex, true)]),
+    inlineMath: (_: State, { data }: InlineMath) => createRawNode(renderMathmlMarkup(data.tex, false)),
+    math: (_: State, { data }: Math) => createElement('p', {}, [createRawNode(renderMathmlMarkup(data.tex, true))]),
     superscript: (state: State, node: ScriptNode) => createElement('sup', {}, state.all(node)),
     subscript: (state: State, node: ScriptNode) => createElement('sub', {}, state.all(node)),
     ruby: renderRuby,

@@ -4,7 +4,10 @@ import type { RenderedFormula } from '../../model/mdast.ts'
 import { raw } from 'hast-util-raw'
 import katex from 'katex'
 import { parenthesize, toSubscript, toSuperscript } from '../../model/superscripts-and-subscripts.ts'
+import { splitCells, splitRows } from './environments.ts'
 import { measureFormula } from './measure-formula.ts'
+import { STANDARD_COMMANDS } from './standard-commands.ts'
+import { toKatexSyntax } from './to-katex-syntax.ts'
 import 'katex/contrib/mhchem'
 
 /** An undefined macro, and whether its meaning comes from a convention. Otherwise its name is shown. */
@@ -20,24 +23,6 @@ const RE_DEFINITION =
 /** `\let\new\old`, also with an equals sign. */
 const RE_ALIAS = /(?:\\global\s*)?\\let\s*(?<alias>\\[a-z]+)\s*(?:=\s*)?(?<target>\\[a-z]+)/
 const RE_DEFINITION_OR_ALIAS = new RegExp(`${RE_DEFINITION.source}|${RE_ALIAS.source}`, 'gi')
-/** Replacements for LaTeX syntax that KaTeX doesn't support. */
-const KATEX_REPLACEMENTS: [RegExp, string][] = [
-  [/(?<!\\)%.*$/gm, ''],
-  [/\\(?:label|vspace)\s*\{[^}]*\}|\\(?:nonumber|notag)\b/g, ''],
-  [/\\(?:eq)?ref\s*\{([^}]*)\}/g, '(\\text{$1})'],
-  [/\\(?:mathds|mathbbm|Bbb)\b/g, '\\mathbb'],
-  [/\\begin\{eqnarray\*?\}/g, '\\begin{array}{rcl}'],
-  [/\\end\{eqnarray\*?\}/g, '\\end{array}'],
-  [/\\begin\{(?:displaymath|math)\}|\\end\{(?:displaymath|math)\}/g, ''],
-  [/\\begin\{(?:multline|flalign)(\*?)\}/g, '\\begin{gather$1}'],
-  [/\\end\{(?:multline|flalign)(\*?)\}/g, '\\end{gather$1}'],
-  // An environment can't wrap, and this one adds nothing but an automatic number.
-  [/^\s*\\begin\{equation(?:\*\}|\}(?=.*\\tag\b))(.*)\\end\{equation\*?\}\s*$/s, '$1'],
-  [/&lt;/g, '<'],
-  [/&gt;/g, '>'],
-  [/&amp;/g, '&'],
-  [/\s+/g, ' '],
-]
 /** Numbered environments, which must be replaced in inline math. */
 const RE_NUMBERED = /\\(begin|end)\{(align|gather|alignat)\*?\}/g
 
@@ -57,7 +42,7 @@ const COMMON_MACROS: Record<string, string> = {
 
 /** Operators that KaTeX lacks, and whose name is all there is to show. */
 const OPERATORS = new Set(
-  `adj arccosh arcsinh arctanh aut card corr cov csch curl diag diam dom end erf erfc grad id im lcm logit ord poly polylog
+  `adj arccosh arccot arccsc arcsec arcsinh arctanh aut card corr cov csch curl diag diam dom end erf erfc grad id im lcm logit ord poly polylog
   prox rank relu rot sech sgn sigmoid sign sinc softmax span std supp tr trace var vol`.split(/\s+/),
 )
 
@@ -114,18 +99,25 @@ function findGroupEnd(tex: string, start: number): number | undefined {
 
 /** Renders a formula with the macros it needs. Returns undefined if KaTeX rejects it. */
 export function renderFormula({ tex, isDisplay, source }: SourceFormula, macros: Macros): GuessedFormula | undefined {
-  const plain = KATEX_REPLACEMENTS.reduce((text, [from, to]) => text.replace(from, to), tex).trim()
+  const plain = toKatexSyntax(tex)
   // Doubled backslashes in the delimiters mean that the content is Markdown-escaped too.
   const unescaped = plain.replace(/\\([\\`*_{}[\]()#+.!|&<>~-])/g, '$1')
   const variants = /^\\\\[([]/.test(source) ? [unescaped, plain] : [plain, unescaped]
-  for (const variant of variants.flatMap(text => [
-    text,
-    text.replace(RE_NUMBERED, (_, side, name) => `\\${side}{${name}ed}`),
-  ])) {
+  for (const variant of variants.flatMap(text => [text, toInlineTex(text)])) {
     const rendered = renderWithFallbackMacros(variant, isDisplay, macros)
     if (rendered) return rendered
   }
   return undefined
+}
+
+/** Renders the TeX of a rendered formula after a change. It already has its definitions. */
+export function renderDisplayTex(tex: string): RenderedFormula | undefined {
+  const rendered = typeset(tex, true)
+  return 'tex' in rendered ? rendered : undefined
+}
+
+export function hasNumberedRows(tex: string): boolean {
+  return tex.search(RE_NUMBERED) >= 0
 }
 
 const RE_TAG = /\\tag(\*?)\s*\{((?:[^{}]|\{[^{}]*\})*)\}/g
@@ -139,8 +131,6 @@ export function toInlineTex(tex: string): string {
     .replace(/\\(?:begin|end)\{equation\*?\}/g, '{}')
 }
 
-const RE_INNERMOST_GROUP = /\\begin\{[^{}]*\}(?:(?!\\begin\{).)*?\\end\{[^{}]*\}|(?<!\\begin|\\end)\{[^{}]*\}/gs
-
 /**
  * Puts the lines of a display formula in an environment, if `\\` separates them outside any. Otherwise they would be
  * measured as one line, and MathML would show them as one.
@@ -149,20 +139,15 @@ export function stackLines(formula: SourceFormula): SourceFormula | undefined {
   // With doubled backslashes in the delimiters, `\\` starts a command.
   if (!formula.isDisplay || formula.source.startsWith('\\\\')) return undefined
 
-  let outside = formula.tex
-  for (let before = ''; before !== outside;) {
-    before = outside
-    outside = outside.replace(RE_INNERMOST_GROUP, ' ')
-  }
-  if (!/\\\\/.test(outside)) return undefined
+  if (splitRows(formula.tex).length === 1) return undefined
 
-  const name = /(?<!\\)&(?![lg]t;)/.test(outside) ? 'aligned' : 'gathered'
+  const name = splitCells(formula.tex.replace(/&[lg]t;/g, '')).length > 1 ? 'aligned' : 'gathered'
   return { ...formula, tex: `\\begin{${name}}${formula.tex}\n\\end{${name}}` }
 }
 
 /** Renders TeX, showing undefined commands by name. */
 function renderWithFallbackMacros(tex: string, isDisplay: boolean, macros: Macros): GuessedFormula | undefined {
-  const all: Macros = new Map(macros)
+  const all: Macros = new Map([...STANDARD_COMMANDS, ...macros])
   const guesses: GuessedMacro[] = []
   for (let i = 0; i < 12; i++) {
     const rendered = typeset(`${collectDefinitions(tex, all)}${tex}`, isDisplay)

@@ -8,8 +8,8 @@ import { body, columns } from '../../text/measure/geometry.ts'
 import { measureListItem } from '../../text/measure/heights.ts'
 import { replaceImagesWithAlt } from '../../transform/images/alt-text.ts'
 import { splitAtDisplays } from '../../transform/restore-formulas.ts'
-import { repeatBlock } from '../fit/list-slices.ts'
 import { detachImages, hasDetachedImage } from './detach-images.ts'
+import { repeatParent } from './repeat-parent.ts'
 import { createImageBlock } from './split-images.ts'
 
 /** In px. A taller item may not fit below a title and a caption. */
@@ -40,7 +40,9 @@ export function splitList(list: List, normalizeFigure: (block: RootContent) => R
 
     const parent = { ...list, start: list.ordered ? start : undefined, children: [text] }
     endList(true)
-    for (const block of markFinalText(figures.flatMap(normalizeFigure))) appendFigure(out, block, parent)
+
+    const blocks = markFinalText(figures.flatMap(normalizeFigure))
+    for (const block of blocks) appendFigure(out, block, parent, blocks[0]!)
   }
 
   endList(false)
@@ -76,12 +78,12 @@ function sliceList(list: List, from: number, to?: number): List {
 }
 
 /** Appends a block of the only item of `parent`. A sublist stays below that item, which is repeated after a figure. */
-function appendFigure(out: RootContent[], block: RootContent, parent: List): void {
+function appendFigure(out: RootContent[], block: RootContent, parent: List, firstFigure: RootContent): void {
   const [item] = parent.children
   if (block.type !== 'list' || !item) return void out.push(block)
   const last = out.at(-1)
   const open = last?.type === 'list' && last.children.length === 1 ? last.children[0] : undefined
-  const head = open?.children ?? item.children.slice(0, 1).map(repeatBlock)
+  const head = open?.children ?? repeatParent(parent, firstFigure)
   const start = (open ?? block).position?.start
   const position = start && block.position && { start, end: block.position.end }
   const children = [{ ...item, children: [...head, block], position }]

@@ -1,7 +1,7 @@
 import type { Paragraph } from 'mdast'
 import { isLabel } from '../../model/blocks.ts'
 import { listSentences } from '../../text/prose/list-sentences.ts'
-import { dependsOnPrevious, limitsPrevious, pointsAhead } from '../../text/prose/sentence-links.ts'
+import { dependsOnPrevious, isNumbered, limitsPrevious, pointsAhead } from '../../text/prose/sentence-links.ts'
 import { sliceInline } from '../../text/prose/split-sentences.ts'
 
 /** In words of distance from the ideal break. */
@@ -17,7 +17,8 @@ const RE_QUESTION = /[?？؟]["”»)\s]*$/u
 
 /** Whether a sentence is what the one before it announces or asks. A run of questions can break anywhere. */
 function answers(sentence: string, previous: string): boolean {
-  return pointsAhead(previous) && !(RE_QUESTION.test(previous) && RE_QUESTION.test(sentence))
+  const isNextQuestion = RE_QUESTION.test(previous) && (RE_QUESTION.test(sentence) || isNumbered(sentence))
+  return pointsAhead(previous) && !isNextQuestion
 }
 
 /** A claim that is alone on its slide says too much, so a break before its contrast is the last resort. */

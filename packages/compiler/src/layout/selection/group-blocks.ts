@@ -30,7 +30,8 @@ export function groupBlocks(
 ): BlockGroup[] {
   const { title = '', description = '' } = context.article.meta
   const text = blocks.filter(block => isProse(block) || block.type === 'list').map(block => toPlainText(block))
-  const weights = weighTerms(text.join(' '), toPlainText(section.title), `${title} ${description}`)
+  const heading = toPlainText(section.title)
+  const weights = weighTerms(text.join(' '), heading, `${title} ${description}`)
 
   // These options were chosen for the slides that the section had, so it must not gain any.
   const isArranged = [config.layout, config.picture, config.lead, section.sharesSlide].some(set => set !== undefined)
@@ -38,7 +39,7 @@ export function groupBlocks(
 
   return splitAtLabels(isArranged ? blocks : markClosingText(blocks, context)).flatMap(part => {
     const visible = part.filter(block => !isNotesOnly(block))
-    const slides = select(visible, weights, context, showsAll)
+    const slides = select(visible, weights, context, showsAll, heading)
     return mergeImageRows(distributeBlocks(part, slides, context))
   })
 }

@@ -12,7 +12,7 @@ import {
 import { toPlainText } from '../../model/nodes.ts'
 import { getLanguageDisplayName } from '../../text/code/resolve-language.ts'
 import { continuesSentence } from '../../text/prose/list-sentences.ts'
-import { dependsOnPrevious, limitsPrevious, pointsAhead } from '../../text/prose/sentence-links.ts'
+import { dependsOnPrevious, isNumbered, limitsPrevious, pointsAhead } from '../../text/prose/sentence-links.ts'
 import { splitSentences } from '../../text/prose/split-sentences.ts'
 import { countWords } from '../../text/prose/terms.ts'
 import { resultWords } from '../../text/word-lists/passages.ts'
@@ -72,12 +72,13 @@ function refersBack(block: Paragraph, language: string): boolean {
 
 /** Whether a paragraph can't be parted from the paragraph above it. */
 function continuesText(above: Paragraph, block: Paragraph, language: string): boolean {
-  if (getRunInHeading(block)) return isLabel(above) || isUnfinishedSentence(above)
+  const text = toPlainText(block)
+  const isNextItem = isNumbered(text) && !isImageCaption(block)
+  if (isNextItem || getRunInHeading(block)) return isLabel(above) || isUnfinishedSentence(above)
   if (isLabel(above) || pointsAhead(toPlainText(above))) return true
   if (isImageCaption(block)) return limitsPrevious(getOpening(above, language))
   if (isLabel(block)) return false
 
-  const text = toPlainText(block)
   return (pointsAhead(text) && countWords(text) <= MAX_FRAGMENT_WORDS) || refersBack(block, language)
 }
 
@@ -96,7 +97,9 @@ function closesFigure(block: RootContent): boolean {
 /** Whether a paragraph opens what comes next. */
 function isLeadingText(block: Paragraph, next: RootContent | undefined): boolean {
   if (next === undefined) return false
-  return !isProse(next) || isImageCaption(next) || isLabel(block) || pointsAhead(toPlainText(block))
+  if (!isProse(next) || isImageCaption(next) || isLabel(block)) return true
+
+  return pointsAhead(toPlainText(block)) && (isUnfinishedSentence(block) || !isNumbered(toPlainText(next)))
 }
 
 /** Whether a paragraph is about the figure above it, and not the one below. */

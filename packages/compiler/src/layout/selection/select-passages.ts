@@ -6,7 +6,9 @@ import type { Passage } from './group-passages.ts'
 import type { SlideText } from './select-text.ts'
 import { findLinks, isProse, isUnfinishedSentence, resumesList } from '../../model/blocks.ts'
 import { toPlainText } from '../../model/nodes.ts'
+import { createParagraph } from '../../model/slide.ts'
 import { sum } from '../../model/sum.ts'
+import { findDefinitionIndex } from '../../text/prose/find-definition.ts'
 import { listSentences } from '../../text/prose/list-sentences.ts'
 import { limitsPrevious, pointsAhead } from '../../text/prose/sentence-links.ts'
 import { getTerms, scoreTerms } from '../../text/prose/terms.ts'
@@ -103,8 +105,10 @@ function isRequested(passage: Passage, context: SlideContext): boolean {
   return passage.some(block => block.data?.precedesPause || isMarked(block, context))
 }
 
-/** Every figure, what the author marked or emphasized, and the best of the other text. */
-function pickPassages(passages: Passage[], weights: TermWeights, context: SlideContext): Set<Passage> {
+/** Every figure, the definition, what the author marked or emphasized, and the best of the other text. */
+function pickPassages(passages: Passage[], weights: TermWeights, context: SlideContext, heading: string): Set<Passage> {
+  const prose = passages.map(passage => passage.filter(isProse))
+  const definition = passages[findDefinitionIndex(prose, heading)]
   const picked = new Set(passages.filter(passage => !isText(passage)))
 
   for (let from = 0; from < passages.length; from += WINDOW_PASSAGES) {
@@ -114,7 +118,7 @@ function pickPassages(passages: Passage[], weights: TermWeights, context: SlideC
       texts[0] === passages[0] ? 1 : 0,
     )
 
-    const emphasized = texts.filter(standsOut)
+    const emphasized = texts.filter(passage => passage === definition || standsOut(passage))
     const others = texts.filter(passage => !emphasized.includes(passage))
     const best = pickBest(others, weights, slides - sum(emphasized.map(countSlides)))
     for (const passage of [...emphasized, ...best]) picked.add(passage)
@@ -149,15 +153,16 @@ function assignToFigures(passage: Passage): SlideText[] {
 }
 
 /**
- * Ends at a paragraph if possible, and never before a contrast or bold text, or after a question. Nothing depends on what
- * it omits.
+ * Ends at a paragraph if possible, and never before a contrast, a definition or bold text, or after a question. Nothing
+ * depends on what it omits.
  */
-function selectOpening(passage: Paragraph[], language: string): SlideText {
+function selectOpening(passage: Paragraph[], language: string, heading: string): SlideText {
   const sentences = passage.flatMap(block => listSentences(block, language))
   const lastContrasts = new Map(
     sentences.filter(({ text }) => limitsPrevious(text)).map(last => [last.block, last.end]),
   )
-  const lastEmphasized = sentences.findLastIndex(({ nodes }) => standsOut(nodes))
+  const contents = sentences.map(({ nodes }) => [createParagraph(nodes)])
+  const lastNeeded = Math.max(contents.findLastIndex(standsOut), findDefinitionIndex(contents, heading))
   const ranges: SlideText['ranges'] = new Map()
   let words = 0
   let paragraphWords = 0
@@ -169,7 +174,7 @@ function selectOpening(passage: Paragraph[], language: string): SlideText {
 
     const isLimited = end < (lastContrasts.get(block) ?? 0) || limitsPrevious(sentences[index + 1]?.text ?? '')
     const isEnough = closesParagraph ? words >= MAX_PASSAGE_SLIDE_WORDS : paragraphWords >= MAX_OPENING_WORDS
-    if (isEnough && !isLimited && !pointsAhead(text) && index >= lastEmphasized) break
+    if (isEnough && !isLimited && !pointsAhead(text) && index >= lastNeeded) break
   }
 
   return { passage: getPassageId(passage), ranges }
@@ -181,17 +186,20 @@ export function selectPassages(
   weights: TermWeights,
   context: SlideContext,
   showsAll: boolean,
+  heading: string,
 ): SlideText[] {
   const passages = joinShortPassages(groupPassages(blocks, context.language))
   const fitsWhole = isText(blocks) && countBlockWords(blocks) <= MAX_TEXT_WORDS
   if (showsAll || fitsWhole) return passages.flatMap(assignToFigures)
 
-  const picked = pickPassages(passages, weights, context)
+  const picked = pickPassages(passages, weights, context, heading)
   const isTooLong = (passage: Passage) => countBlockWords(passage) > MAX_TEXT_WORDS && !isRequested(passage, context)
 
   return passages
     .filter(passage => picked.has(passage))
     .flatMap(passage =>
-      isText(passage) && isTooLong(passage) ? selectOpening(passage, context.language) : assignToFigures(passage),
+      isText(passage) && isTooLong(passage)
+        ? selectOpening(passage, context.language, heading)
+        : assignToFigures(passage),
     )
 }

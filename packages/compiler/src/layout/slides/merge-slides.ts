@@ -15,6 +15,7 @@ import { parseContent, restoreListItem, toCaptionedFigure } from '../layouts/con
 import { isPanorama } from '../layouts/images.ts'
 import { arrangeProsAndCons, isProsAndCons } from '../layouts/pros-cons.ts'
 import { LAYOUTS, placeBlocks } from '../layouts/registry.ts'
+import { repeatsFormula } from '../sections/repeat-parent.ts'
 import { hasKeySentences } from '../selection/excerpts.ts'
 import { countBlockWords, MAX_PASSAGE_SLIDE_WORDS } from '../selection/select-text.ts'
 import { getRunInHeading } from '../titles/continuation-titles.ts'
@@ -139,7 +140,7 @@ function mergeRelated(a: Slide, b: Slide): Slide | undefined {
 }
 
 function mergeIntoStack(a: Slide, b: Slide): Slide | undefined {
-  if (![a, b].every(isMergeable)) return undefined
+  if (![a, b].every(isMergeable) || b.body.some(repeatsFormula)) return undefined
   const blocks = rejoinLists([...getSlideBlocks(a), ...getSlideBlocks(b)])
   const passages = blocks.filter(block => isProse(block) && block.data?.passage !== undefined)
   if (getTextLength(blocks) > MAX_TEXT_LENGTH || countBlockWords(passages) > MAX_PASSAGE_SLIDE_WORDS) return undefined

@@ -3,10 +3,11 @@ import type { NamedItem } from '../../model/blocks.ts'
 import type { Section } from '../../model/section.ts'
 import type { Slide, Slot } from '../../model/slide.ts'
 import type { GroupInput, SectionInput } from './create-slide.ts'
-import { parseNamedItems, stripNameMarkup } from '../../model/blocks.ts'
+import { isProse, parseNamedItems, stripNameMarkup } from '../../model/blocks.ts'
 import { createText, mergeTextNodes, toPlainText, withData } from '../../model/nodes.ts'
 import { mergeCredits } from '../../model/slide-credits.ts'
 import { createParagraph, isParagraph, sortByOrder } from '../../model/slide.ts'
+import { announcesStatements } from '../../text/prose/sentence-links.ts'
 import { placeBlocks } from '../layouts/registry.ts'
 import { selectLead } from '../selection/excerpts.ts'
 import { selectDescription } from '../selection/select-text.ts'
@@ -24,7 +25,7 @@ export function buildNamedItems(list: RootContent, input: GroupInput): Slide[] |
   if (!items || items.length < 2) return undefined
   if (items.length === 2) return [createComparisonSlide(items, list, input)]
 
-  return needsSlidePerItem(items, input) ? createNamedItemSlides(items, input) : undefined
+  return needsSlidePerItem(items, list, input) ? createNamedItemSlides(items, input) : undefined
 }
 
 /** Plain items stay a list, which becomes two cards. */
@@ -63,11 +64,16 @@ function getDescription({ description, item }: NamedItem, order?: number): RootC
 }
 
 /** Whether each item of a name–description list gets a slide: the deck config has an entry for one, or they're long. */
-function needsSlidePerItem(items: NamedItem[], { section, config, context }: SectionInput): boolean {
+function needsSlidePerItem(items: NamedItem[], list: List, { text, section, config, context }: GroupInput): boolean {
   if (config.items === false || items.length > MAX_NAMED_SLIDES) return false
-  const configured = Object.keys(context.deckConfig?.slides ?? {}).some(key => key.startsWith(`${section.id}/`))
+  if (Object.keys(context.deckConfig?.slides ?? {}).some(key => key.startsWith(`${section.id}/`))) return true
+
+  // The overview would show this lead-in above names alone.
+  const leadIn = text.filter(isProse).findLast(({ data }) => (data?.order ?? 0) < (list.data?.order ?? 0))
+  if (leadIn && announcesStatements(toPlainText(leadIn))) return false
+
   const lengths = items.map(({ description }) => toPlainText(description).length)
-  return configured || lengths.reduce((sum, length) => sum + length, 0) > LONG_DESCRIPTION * items.length
+  return lengths.reduce((sum, length) => sum + length, 0) > LONG_DESCRIPTION * items.length
 }
 
 /** An overview of the names, then a slide for each. */

@@ -1,7 +1,9 @@
 import type { Nodes, PhrasingContent, Text } from 'mdast'
 import type { Sentence } from '../../model/mdast.ts'
+import { isNextMarker } from '../../model/list-markers.ts'
 import { createText, mergeTextNodes } from '../../model/nodes.ts'
 import { isParent } from '../../model/tree.ts'
+import { isNumberLabel } from './sentence-links.ts'
 
 /** English and French abbreviations that don't end a sentence, in lowercase and without the final full stop. */
 const ABBREVIATIONS = new Set([
@@ -60,16 +62,26 @@ const RE_CONTINUATION = /^[\s»”’")\]]*[\p{Ll}\p{N}§,;:)»]/u
 const RE_OPEN_GUILLEMETS = /«[^»]*$/
 
 /**
- * Splits flat text into sentences. Doesn't split after abbreviations or initials, inside « … », or before a lowercase
- * word. Supports the terminators of other scripts.
+ * Splits flat text into sentences. Doesn't split after abbreviations, initials or a number such as "2.", inside « … », or
+ * before a lowercase word. Supports the terminators of other scripts.
  */
 export function splitSentences(flat: string, language: string): Sentence[] {
   const sentences: Sentence[] = []
+  let label = ''
+
   for (const { index, segment } of getSegmenter(language).segment(flat)) {
     const last = sentences.at(-1)
-    if (last && continuesSentence(flat.slice(last.start, index), segment)) last.end = index + segment.length
-    else sentences.push({ start: index, end: index + segment.length })
+    const isLabel = isNumberLabel(segment)
+    const countsOn = isLabel && label !== '' && isNextMarker(label, segment.trim())
+
+    if (last && continuesSentence(flat.slice(last.start, index), segment, countsOn)) {
+      last.end = index + segment.length
+    } else {
+      sentences.push({ start: index, end: index + segment.length })
+      if (isLabel) label = segment.trim()
+    }
   }
+
   return sentences
     .map(({ start, end }) => {
       const raw = flat.slice(start, end)
@@ -88,16 +100,20 @@ function getSegmenter(language: string): Intl.Segmenter {
   return segmenter
 }
 
-function continuesSentence(before: string, next: string): boolean {
+/** `countsOn`: whether `next` is the "2." of "1. Roll a die. 2. Count." */
+function continuesSentence(before: string, next: string, countsOn: boolean): boolean {
+  if (isNumberLabel(before)) return true
   if (before.endsWith('\n')) return false
   if (RE_CLOSING.test(next)) return true
   if (RE_OPEN_GUILLEMETS.test(before.slice(-400))) return true
+
   const tail = before.slice(-40)
+  const startsMidSentence = !countsOn && RE_CONTINUATION.test(next)
   // "Hello world!" can appear in the middle of a sentence.
-  if (!/\.\s*$/.test(tail)) return RE_CONTINUATION.test(next) && /[!?…]\s*$|[.!?…][»”’"')\]]+\s*$/.test(tail)
+  if (!/\.\s*$/.test(tail)) return startsMidSentence && /[!?…]\s*$|[.!?…][»”’"')\]]+\s*$/.test(tail)
   if (RE_INITIAL.test(tail)) return true
   const word = RE_LAST_WORD.exec(tail)?.[1]?.toLowerCase() ?? ''
-  return ABBREVIATIONS.has(word) || (word === 'etc' && /^[\s)]*[\p{Ll},;)]/u.test(next)) || RE_CONTINUATION.test(next)
+  return ABBREVIATIONS.has(word) || (word === 'etc' && /^[\s)]*[\p{Ll},;)]/u.test(next)) || startsMidSentence
 }
 
 /** Returns the text whose offsets `sliceInline` takes. Code is masked with x's, so that it can't end a sentence. */

@@ -56,3 +56,26 @@ export const resultWords = {
   de: 'Ausgabe, Ergebnis, ergibt, liefert, Antwort',
   es: 'salida, resultado~, muestra, devuelve, respuesta',
 }
+
+/** Last words of a lead-in that announces statements, and not things. */
+export const statementLeadIns = {
+  en: `that, because, since, if, when, whenever, unless, whether, why, how, where, then, so, thus, hence, therefore, see,
+    seen, say, says, show, shows, note, notice, observe, find, found, know, learn, learned, conclude, assume, suppose,
+    remember, recall, in mind, mean, means, imply, implies, it follows, hold, holds, true, happens,
+    tells us, in other words, in short`,
+  fr: `que, car, puisque, si, quand, lorsque, pourquoi, comment, alors, donc, ainsi, voit, voyons, voir, constat~, observe,
+    observons, observer, remarque, remarquons, remarquer, notons, notez, conclut, conclure, déduit, déduire, signifie,
+    montre, autrement dit`,
+  de: `dass, weil, denn, da, wenn, falls, ob, warum, dann, also, somit, daher, gilt, folgt, sehen, sieht, erkennen, erkennt,
+    zeigt, feststellen, fest, beobachten, beachte, beachten, bedeutet, heißt, ergibt, schließen`,
+  es: `que, porque, pues, si, cuando, por qué, cómo, entonces, por lo tanto, ver, vemos, ve, observa, observamos, observar,
+    notar, concluimos, concluir, deduce, cumple, significa, muestra, es decir`,
+}
+
+/** Words that can follow those: "we can see the following:". */
+export const statementObjects = {
+  en: 'the following, this, here',
+  fr: 'ce qui suit, ceci',
+  de: 'Folgendes, wir, man, sich, Sie',
+  es: 'lo siguiente, esto',
+}

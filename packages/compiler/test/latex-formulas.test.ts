@@ -73,6 +73,11 @@ it('draws eqnarray as large as align', () => {
   expect(measure('eqnarray')).toBeCloseTo(measure('align'))
 })
 
+it('draws a deeply nested fraction', () => {
+  const { formulas } = compileSection(`$$${tex`\cfrac{1}{1 + `.repeat(20)}x${'}'.repeat(20)}$$`)
+  expect(toPlainText(formulas)).toContain('1/(1+x)')
+})
+
 it('numbers equations through the article, except where the author says otherwise', () => {
   const { formulas } = compileSection(
     [

@@ -213,7 +213,9 @@ function typeset(tex: string, displayMode: boolean): RenderedFormula | { unknown
 function convertMathmlToText(node: Nodes): string {
   if (node.type === 'text') return node.value
   if (!('children' in node) || (node.type === 'element' && node.tagName === 'annotation')) return ''
-  const [base = '', first = '', second = ''] = node.children.map(child => convertMathmlToText(child as Nodes))
+
+  const parts = node.children.map(child => convertMathmlToText(child as Nodes))
+  const [base = '', first = '', second = ''] = parts
   switch (node.type === 'element' ? node.tagName : '') {
     // It only takes up space. mhchem attaches each subscript to an invisible X.
     case 'mphantom':
@@ -221,7 +223,7 @@ function convertMathmlToText(node: Nodes): string {
     case 'mfrac':
       return `${parenthesize(base)}/${parenthesize(first)}`
     case 'msqrt':
-      return `√${parenthesize(node.children.map(child => convertMathmlToText(child as Nodes)).join(''))}`
+      return `√${parenthesize(parts.join(''))}`
     case 'msup':
       return base + toSuperscript(first)
     case 'msub':
@@ -229,6 +231,6 @@ function convertMathmlToText(node: Nodes): string {
     case 'msubsup':
       return base + toSubscript(first) + toSuperscript(second)
     default:
-      return node.children.map(child => convertMathmlToText(child as Nodes)).join('')
+      return parts.join('')
   }
 }

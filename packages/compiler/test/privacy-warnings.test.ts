@@ -95,7 +95,7 @@ it.each([
   'If count %% 2 is ZQ, total %% 2 is too.',
   'The %% operator is ZQ, and %% binds tightly.',
   'Use %%time for ZQ or %%bash.',
-  'Type %% for ZQ.\n\n## Later\n\nSo %% is special.',
+  'Type %% for ZQ.\n\nLater.\n\nSo %% is special.',
 ])('warns that %j loses text', fragment => {
   expect(getWarnings(fragment)).toEqual([['ambiguous-comment', 0]])
 })

@@ -17,7 +17,11 @@ const LEAK_CODES: ReadonlySet<string> = new Set<DiagnosticCode>([
 ])
 
 /** A slide shows something that Podium knows to be wrong. It can be presented, but not published. */
-const WRONG_RESULT_CODES: ReadonlySet<string> = new Set<DiagnosticCode>(['scene-not-modelled', 'unverified'])
+const WRONG_RESULT_CODES: ReadonlySet<string> = new Set<DiagnosticCode>([
+  'hidden-heading',
+  'scene-not-modelled',
+  'unverified',
+])
 
 export function isLeak({ code = '' }: { code?: string }): boolean {
   return LEAK_CODES.has(code)

@@ -29,7 +29,9 @@ const RE_MARGIN = new RegExp(
 /** A table delimiter row, a setext underline or a thematic break. */
 const RE_RULE = new RegExp(`^[ \\t|:=\\-*_${UNICODE_SPACES}]+$`)
 /** `##Title`, which older Markdown accepts. With a single # it is a hashtag. */
-const RE_TIGHT_HEADING = /^(#{2,6})(?=\p{L})/u
+export const RE_TIGHT_HEADING = /^(#{2,6})(?=\p{L})/u
+/** A sentence or several tags, as in `##ing is a suffix.` */
+const RE_NOT_A_TITLE = /^#+\p{Ll}.*[.,;]$|\s#+\p{L}/u
 
 const RE_KEY = new RegExp(
   `^[ \\t${UNICODE_SPACES}]*(?:-[ ${UNICODE_SPACES}]+)?(?:[\\w-]+:[ ${UNICODE_SPACES}]+)?`,
@@ -59,12 +61,10 @@ export function normalizeMarkerSpaces(text: string): string {
         fence = marker
         return toAsciiSpaces(line)
       }
-      return RE_RULE.test(line)
-        ? toAsciiSpaces(line)
-        : line
-            .replace(RE_LINE_MARKERS, toAsciiSpaces)
-            .replace(RE_MARGIN, toAsciiSpaces)
-            .replace(RE_TIGHT_HEADING, '$1 ')
+      if (RE_RULE.test(line)) return toAsciiSpaces(line)
+      if (RE_TIGHT_HEADING.test(line) && !RE_NOT_A_TITLE.test(line)) return line.replace(RE_TIGHT_HEADING, '$1 ')
+
+      return line.replace(RE_LINE_MARKERS, toAsciiSpaces).replace(RE_MARGIN, toAsciiSpaces)
     })
     .join('\n')
 }

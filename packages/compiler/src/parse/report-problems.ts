@@ -10,6 +10,7 @@ import { LOCAL_PATH } from '../model/local-path.ts'
 import { findNodes } from '../model/tree.ts'
 import { collapseWhitespace } from '../text/collapse-whitespace.ts'
 import { toArticleLine } from './context.ts'
+import { RE_TIGHT_HEADING } from './normalize-source.ts'
 import { createCodeLineTest } from './scanner/find-code.ts'
 
 const PUBLIC_NOTE = '“Note:” is public here. For a speaker note, use <!-- note: … -->'
@@ -49,12 +50,26 @@ export function reportPrivateTargets(targets: Map<string, number>, context: Read
 export function reportTextProblems(warnings: ClassifiedSource['warnings'], context: BodyContext): void {
   const { publicText, collected } = context
 
-  for (const warning of warnings) reportProblem(warning, warning.code, context)
+  for (const warning of warnings) {
+    const message = addOrigin(warning.message, warning.line, context)
+    reportProblem({ ...warning, message }, warning.code, context)
+  }
   reportProblems(findUnsupportedMarkup(publicText), 'unsupported-markup', context)
   reportProblems(collected.citationProblems, 'unknown-citation', context)
 
   const omission = 'is left out: only its site generator can render it. Replace it with Markdown'
   for (const tag of collected.omittedTags) reportTag(tag, omission, 'template-tag-omitted', context)
+}
+
+/** CommonMark shows `##Title` as text. `source` is the body as written. */
+export function reportTightHeadings(source: string, context: BodyContext): void {
+  const publicLines = context.publicText.split('\n')
+  const message = 'this line is read as a heading. Add a space after the # signs, or write \\# to show them'
+
+  for (const [line, text] of source.split('\n').entries()) {
+    if (RE_TIGHT_HEADING.test(text) && /^#+ /.test(publicLines[line] ?? ''))
+      reportProblem({ line, message, isNotice: true }, 'unsupported-markup', context)
+  }
 }
 
 /** Markup that slides can't reproduce, and the warning for it. */

@@ -102,10 +102,6 @@ export function parseInclude(source: string, line: number): Include | undefined 
   return { ...include, options: listTagOptions(parseTagArguments(regular), address) }
 }
 
-export function describeUnreadable(address: string): string {
-  return `can't read ${address} in the article's folder or site. Check the path`
-}
-
 export function getFileLanguage(address: string): string {
   return resolveCodeLanguage(address.split('/').at(-1)!) ?? 'text'
 }

@@ -11,13 +11,27 @@ export interface FileLines extends Selection {
   origin: IncludeOrigin
 }
 
-/** Reads the requested lines of a file. Returns undefined if it can't be read. */
-export function readFileLines(request: FileRequest, context: ReadContext): FileLines | { problem: string } | undefined {
-  const { address, line, syntax } = request
-  let path = address
-  const source = context.findText(address, { onFound: found => (path = found) })
-  if (source === undefined) return undefined
+export interface FileProblem {
+  problem: string
+  /** Nothing is known about the file's content. */
+  isUnread?: boolean
+}
 
+/** Reads the requested lines of a file. */
+export function readFileLines(request: FileRequest, context: ReadContext): FileLines | FileProblem {
+  const { address, line, syntax } = request
+  let foundPath: string | undefined
+  let cause: string | undefined
+  const source = context.findText(address, {
+    onFound: found => (foundPath = found),
+    onRefusal: refusal => (cause = refusal),
+  })
+  if (source === undefined) {
+    const problem = foundPath && cause ? `can't read ${address}. ${cause}` : describeUnreadable(address)
+    return { problem, isUnread: true }
+  }
+
+  const path = foundPath ?? address
   // A symbolic link has two names.
   const secretLines = findSecretLines(path, source) ?? findSecretLines(address.split('/').at(-1)!, source)
   if (syntax === 'fence' && secretLines) return { problem: `${address} may hold secrets. ${SECRET_FILE_FIX}` }
@@ -30,4 +44,8 @@ export function readFileLines(request: FileRequest, context: ReadContext): FileL
   const { lines, isPart } = selection
   const hasSecrets = lines.some(selected => secretLines?.has(selected.line))
   return { ...selection, source, origin: { address, line, path, isPart, hasSecrets } }
+}
+
+function describeUnreadable(address: string): string {
+  return `can't read ${address} in the article's folder or site. Check the path`
 }

@@ -1,9 +1,23 @@
 import type { SourceFormula } from '../../model/article.ts'
 import type { BodyContext } from '../context.ts'
 import type { SpanLookup } from '../scanner/spans.ts'
+import type { FormulaCandidate } from './formula-rules.ts'
 import { isInHtmlComment } from '../../model/html-comments.ts'
 import { FORMULA_END, FORMULA_LINE, FORMULA_START, stripPlaceholders } from '../../model/sentinel-characters.ts'
 import { createCodeLookup } from '../scanner/find-code.ts'
+import {
+  closesInCode,
+  hasParenthesesFormula,
+  isAlone,
+  isBracketFormula,
+  isDollarFormula,
+  isEnvironment,
+  isMarkedFormula,
+  isParenthesesFormula,
+  isSpacedDollarFormula,
+  RE_PARAGRAPH_BREAK,
+  spansText,
+} from './formula-rules.ts'
 
 /** The text with a placeholder for each formula, and the formulas by index. */
 export interface ExtractedFormulas {
@@ -11,56 +25,51 @@ export interface ExtractedFormulas {
   formulas: SourceFormula[]
 }
 
-/** `length` includes the closing delimiter. */
-interface FormulaEnd {
-  tex: string
-  length: number
-}
-
 interface Delimiter {
   opens: RegExp
-  /** Finds the end, given the text after the opening delimiter. */
-  end: (rest: string, opening: string) => FormulaEnd | undefined
-  isDisplay: boolean | 'alone'
+  closes: RegExp
+  /** With `alone`, it depends on whether the formula has its lines to itself. */
+  display: 'never' | 'always' | 'alone'
+  /** It has a display formula's limits, even if it is inline. */
+  isLong?: boolean
+  /** Without it, the delimiters are never text. */
+  isFormula?: (candidate: FormulaCandidate) => boolean
 }
 
-const RE_BLANK = /\n[ \t>]*\n/
-const RE_HEADING = /\n {0,3}#{1,6}[ \t]/
-const RE_DIRECTIVE = /<!--\s*(?:slide|note|answer):/
-/** Maximum characters in an inline formula. */
+/** In characters. */
 const MAX_INLINE = 600
+const MAX_DISPLAY = 20_000
+/** How much of a formula's line is read on either side. */
+const CONTEXT_LENGTH = 200
+
+const ENVIRONMENTS = ['equation', 'align', 'alignat', 'gather', 'eqnarray', 'multline', 'displaymath', 'flalign']
 
 /** Supported delimiters, tried in order. */
-const delimiters: Delimiter[] = [
-  { opens: /\$\$(?!\$)/y, end: rest => readUntil(rest, /(?<![\\$])\$\$(?!\$)/, 20_000), isDisplay: 'alone' },
-  { opens: /\$`/y, end: rest => readUntil(rest, /`\$/, MAX_INLINE), isDisplay: false },
-  { opens: /\$(?=[^\s$])/y, end: readDollarFormula, isDisplay: false },
-  // With spaces inside the dollars, as in KaTeX's examples, the content must look like TeX: "$ 5 or $ 10" doesn't.
+const DELIMITERS: Delimiter[] = [
+  { opens: /\$\$(?!\$)/y, closes: /(?<![\\$])\$\$(?!\$)/, display: 'alone', isFormula: isMarkedFormula },
+  // Notebooks put single dollars around an environment.
   {
-    opens: /\$(?=[ \t]\S)/y,
-    end: rest => keepIfTex(readUntil(rest, /[ \t]\$(?![\p{L}\p{N}$])/u, MAX_INLINE)),
-    isDisplay: false,
+    opens: /\$(?=\s{0,20}\\begin\{)/y,
+    closes: /\$(?<=\\end\{[\w*]{1,20}\}\s{0,20}\$)/,
+    display: 'never',
+    isLong: true,
+    isFormula: isEnvironment,
   },
-  { opens: /\\\\\[/y, end: rest => readUntil(rest, /\\\\\]/, 20_000), isDisplay: true },
+  { opens: /\$`/y, closes: /`\$/, display: 'never' },
+  { opens: /\$(?=[^\s$])/y, closes: /\$(?<=(?:^|[^\\])(?:\\\\)*\$)/, display: 'never', isFormula: isDollarFormula },
+  { opens: /\$(?=[ \t]\S)/y, closes: /[ \t]\$(?![\p{L}\p{N}$])/u, display: 'never', isFormula: isSpacedDollarFormula },
+  { opens: /\\\\\[/y, closes: /\\\\\]/, display: 'always', isFormula: isMarkedFormula },
   // A bracket alone on its line is never a Markdown escape.
-  {
-    opens: /\\\[(?=[ \t]*\n)/y,
-    end: rest => readUntil(rest, /\n[ \t>]*\\\](?=[ \t.,;]*(?:\n|$))/, 20_000),
-    isDisplay: true,
-  },
-  { opens: /\\\[/y, end: rest => keepIfTex(readUntil(rest, /(?<!\\)\\\]/, 20_000)), isDisplay: true },
-  { opens: /\\\\\(/y, end: rest => readUntil(rest, /\\\\\)/, MAX_INLINE), isDisplay: false },
-  { opens: /\\\(/y, end: rest => keepIfTex(readUntil(rest, /(?<!\\)\\\)/, MAX_INLINE)), isDisplay: false },
-  {
-    opens: /\\\(/y,
-    end: rest => keepIfBracketed(readUntil(rest, /(?<!\\)\\\)/, MAX_INLINE)),
-    isDisplay: false,
-  },
-  {
-    opens: /\\begin\{(?:equation|align|alignat|gather|eqnarray|multline|displaymath|flalign)\*?\}/y,
-    end: readEnvironment,
-    isDisplay: true,
-  },
+  { opens: /\\\[(?=[ \t]*\n)/y, closes: /\n[ \t>]*\\\](?=[ \t.,;]*(?:\n|$))/, display: 'always' },
+  { opens: /\\\[/y, closes: /(?<!\\)\\\]/, display: 'always', isFormula: isBracketFormula },
+  { opens: /\\\\\(/y, closes: /\\\\\)/, display: 'never', isFormula: isMarkedFormula },
+  { opens: /\\\(/y, closes: /(?<!\\)\\\)/, display: 'never', isFormula: isParenthesesFormula },
+  ...ENVIRONMENTS.map((name): Delimiter => ({
+    opens: new RegExp(String.raw`\\begin\{${name}\*?\}`, 'y'),
+    closes: new RegExp(String.raw`\\end\{${name}\*?\}`),
+    display: 'always',
+    isFormula: isMarkedFormula,
+  })),
 ]
 
 /**
@@ -72,6 +81,7 @@ const delimiters: Delimiter[] = [
  */
 export function extractFormulas(text: string, findCodeEnd: SpanLookup, first = 0): ExtractedFormulas {
   const formulas: SourceFormula[] = []
+  const usesParentheses = hasParenthesesFormula(text)
   let out = ''
   let from = 0
   for (let at = findNextStart(text, 0); at < text.length; at = findNextStart(text, at)) {
@@ -80,7 +90,7 @@ export function extractFormulas(text: string, findCodeEnd: SpanLookup, first = 0
       at = Math.max(code, at + 1)
       continue
     }
-    const found = parseFormulaAt(text, at)
+    const found = parseFormulaAt(text, at, usesParentheses)
     if (!found) {
       // Skip an escaped character or the rest of a run of dollars.
       at += /^(?:\\.|\$+)/s.exec(text.slice(at, at + 20))?.[0].length ?? 1
@@ -112,113 +122,56 @@ function findNextStart(text: string, from: number): number {
   return found.exec(text)?.index ?? text.length
 }
 
-function parseFormulaAt(text: string, at: number): SourceFormula | undefined {
-  for (const { opens, end, isDisplay } of delimiters) {
-    opens.lastIndex = at
-    const opening = opens.exec(text)?.[0]
-    const found =
-      opening === undefined ? undefined : end(text.slice(at + opening.length, at + opening.length + 20_100), opening)
-    if (opening === undefined || !found || (opening === '$' && /[\p{L}\p{N}]/u.test(text[at - 1] ?? ''))) continue
-    const source = text.slice(at, at + opening.length + found.length)
-    if (crossesComment(text, at, source)) continue
+/** Reads the formula that starts at an offset, if one does. */
+export function parseFormulaAt(text: string, at: number, usesParentheses = false): SourceFormula | undefined {
+  for (const delimiter of DELIMITERS) {
+    const { display, isFormula } = delimiter
+    const found = readDelimited(text, at, delimiter)
+    if (!found || crossesComment(text, at, found.source)) continue
 
-    // Inside a blockquote, strip the `>` from each line.
-    const isQuoted = /(?:^|\n)[ \t]*>[^\n]*$/.test(text.slice(Math.max(0, at - 200), at))
+    const { source } = found
+    const end = at + source.length
+    const before = text
+      .slice(Math.max(0, at - CONTEXT_LENGTH), at)
+      .split('\n')
+      .at(-1)!
+    const [after = ''] = text.slice(end, end + CONTEXT_LENGTH).split('\n')
+    const tex = /^[ \t]*>/.test(before) ? found.tex.replace(/\n[ \t]*>/g, '\n') : found.tex
+    const candidate = { tex, before, after, usesParentheses }
+    if (closesInCode(candidate) || isFormula?.(candidate) === false) continue
+
     return {
-      tex: isQuoted ? found.tex.replace(/\n[ \t]*>/g, '\n') : found.tex,
-      isDisplay: isDisplay === 'alone' ? isAlone(text, at, source) : isDisplay,
+      // KaTeX needs an environment's delimiters.
+      tex: source.startsWith('\\begin') ? source.replace(found.tex, () => tex) : tex,
+      isDisplay: display === 'alone' ? isAlone(candidate) : display === 'always',
       source,
     }
   }
   return undefined
 }
 
+function readDelimited(
+  text: string,
+  at: number,
+  { opens, closes, display, isLong }: Delimiter,
+): Pick<SourceFormula, 'tex' | 'source'> | undefined {
+  opens.lastIndex = at
+  if (!opens.test(text)) return undefined
+
+  const start = opens.lastIndex
+  const isInline = display === 'never' && !isLong
+  const closing = closes.exec(text.slice(start, start + (isInline ? MAX_INLINE : MAX_DISPLAY)))
+  if (!closing) return undefined
+
+  const tex = text.slice(start, start + closing.index)
+  if (tex.trim() === '' || (isInline && RE_PARAGRAPH_BREAK.test(tex)) || spansText(tex)) return undefined
+
+  return { tex, source: text.slice(at, start + closing.index + closing[0].length) }
+}
+
 /** Whether only one delimiter is in a comment. The formula would swallow that comment's start or end. */
 function crossesComment(text: string, at: number, source: string): boolean {
   return source.lastIndexOf('<!--') > source.lastIndexOf('-->') || (source.includes('-->') && isInHtmlComment(text, at))
-}
-
-/** Whether a formula is alone on its lines, apart from trailing punctuation or a label. */
-function isAlone(text: string, at: number, source: string): boolean {
-  const before = text.slice(text.lastIndexOf('\n', at - 1) + 1, at)
-  const [after = ''] = text.slice(at + source.length, at + source.length + 200).split('\n')
-  return /^[ \t>]*$/.test(before) && /^[ \t.,;:]*(?:(?:\{#[^{}]*\}|\([\w:-]+\))[ \t]*)?$/.test(after)
-}
-
-function readUntil(rest: string, closing: RegExp, maxLength: number): FormulaEnd | undefined {
-  const match = closing.exec(rest)
-  const tex = match ? rest.slice(0, match.index) : ''
-  // A stray delimiter would otherwise swallow a section's `slide: hide`, and so publish the rest of it.
-  if (RE_HEADING.test(tex) || (RE_BLANK.test(tex) && RE_DIRECTIVE.test(tex))) return undefined
-
-  return match && match.index <= maxLength && tex.trim() !== '' && (maxLength > MAX_INLINE || !RE_BLANK.test(tex))
-    ? { tex, length: match.index + match[0].length }
-    : undefined
-}
-
-/**
- * Pandoc's rule: no whitespace inside either dollar, and no digit after the last. Also rejects prose between two
- * prices.
- */
-function readDollarFormula(rest: string): FormulaEnd | undefined {
-  for (let at = 1; at < Math.min(rest.length, MAX_INLINE); at++) {
-    if (rest[at] === '\\') {
-      at++
-    } else if (rest[at] === '$') {
-      const tex = rest.slice(0, at)
-      const isClosed = /\S$/.test(tex) && !/^[\p{L}\p{N}$]/u.test(rest.slice(at + 1, at + 3))
-      return isClosed && !RE_BLANK.test(tex) && !isPrice(tex) && !isProse(tex) ? { tex, length: at + 1 } : undefined
-    }
-  }
-  return undefined
-}
-
-/** Matches an amount followed by words: "5 million (or 6". */
-function isPrice(tex: string): boolean {
-  return (
-    /^\d/.test(tex) &&
-    /\s\p{L}{2,}|\d[km]?[,.;)]?\s[(–—-]?\s?\p{L}{2,}/iu.test(stripCommands(tex)) &&
-    !/[\\^=]/.test(tex)
-  )
-}
-
-/** Whether there are two or more words outside commands and their text arguments. */
-function isProse(tex: string): boolean {
-  return /\p{L}{3,}[,;.]?\s+\p{L}{2,}/u.test(stripCommands(tex))
-}
-
-function stripCommands(tex: string): string {
-  return tex
-    .replace(/\\(?:text|mathrm|operatorname|textbf|textit|mbox|rm|mathit)\w*\*?\s*\{[^{}]*\}/g, ' + ')
-    .replace(/\\[a-z]+/gi, ' + ')
-}
-
-/** Matches short expressions: "n", "2k", "f(x)", "a, b". */
-function isVariable(tex: string): boolean {
-  return tex.length <= 12 && !/[a-z]{2}/i.test(tex) && /[a-z\d]/i.test(tex) && /^[\w\s+*/,.'()|-]*$/.test(tex)
-}
-
-/** Escaped brackets are Markdown escapes unless their content looks like TeX. */
-function keepIfTex(found: FormulaEnd | undefined): FormulaEnd | undefined {
-  return found &&
-    (/\\[a-z]|[\^=<>]|_\w|_\{/i.test(found.tex) || isVariable(found.tex) || /^ \w+ $/.test(found.tex)) &&
-    !isProse(found.tex)
-    ? found
-    : undefined
-}
-
-/** An index, a function of one letter or an interval: "G[i, j]", "O(n log n)", "[0, 1]". */
-const RE_BRACKETED = /(?<![\p{L}\p{N}])[a-z][[(]|^\s*\[[^\]]*,/iu
-const RE_LINK = /\][[(]\S*[a-z]{2}/i
-
-function keepIfBracketed(found: FormulaEnd | undefined): FormulaEnd | undefined {
-  return found && RE_BRACKETED.test(found.tex) && !RE_LINK.test(found.tex) && !isProse(found.tex) ? found : undefined
-}
-
-function readEnvironment(rest: string, opening: string): FormulaEnd | undefined {
-  const closing = opening.replace('begin', 'end')
-  const at = rest.indexOf(closing)
-  return at < 0 ? undefined : { tex: `${opening}${rest.slice(0, at)}${closing}`, length: at + closing.length }
 }
 
 /** Telling formulas from code takes an extra parse, which a text without these can skip. */

@@ -141,7 +141,7 @@ function findSubstitutions(text: string): HiddenSpan[] {
     // Without an arrow of its own, it has no old text.
     const arrow = findArrow(contentStart)
     const hasArrow = arrow !== undefined && arrow.end <= closing.start
-    return [{ start, end: hasArrow ? arrow.end : contentStart }, closing]
+    return [{ start, end: hasArrow ? arrow.end : contentStart, marker: opening }, closing]
   })
 }
 

@@ -28,7 +28,7 @@ export function findHiddenElements(text: string): HiddenSpan[] {
 
     if (slash) {
       const element = open.pop()
-      if (element?.isHidden) spans.push({ start: element.start, end })
+      if (element?.isHidden) spans.push({ start: element.start, end, marker: `<${name}>` })
       continue
     }
 

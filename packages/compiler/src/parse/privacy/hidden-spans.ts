@@ -2,6 +2,7 @@
 import type { HiddenSpan, Span } from '../scanner/spans.ts'
 import type { PrivacyContext, SourceWarning } from './context.ts'
 import type { SourceLayers } from './near-misses.ts'
+import { isLeak, isWrongResult } from '../../model/blocking-codes.ts'
 import { SENTINEL_RANGE } from '../../model/sentinel-characters.ts'
 import { createLineLookup } from '../../text/line-lookup.ts'
 import { parseDirective } from '../directives/parse-directive.ts'
@@ -11,6 +12,7 @@ import { findInlineComments, scanSource } from '../scanner/scan-source.ts'
 import { MASK, maskSpans, mergeSpans, RE_LINE_CONTENT, readSpan } from '../scanner/spans.ts'
 import { findSplitComments, RE_PIPE } from '../scanner/table-comments.ts'
 import { checkComments, checkUnclosedSpans } from './check-comments.ts'
+import { checkStrayMarkers } from './check-stray-markers.ts'
 import { addWarnings } from './context.ts'
 import { findHiddenFences, MARKDOWN_FINDERS } from './hidden-blocks.ts'
 import { findHiddenElements } from './hidden-elements.ts'
@@ -31,7 +33,7 @@ interface FoundSpans {
 
 export function removeHiddenSpans(text: string, context: PrivacyContext): string {
   const { findings, hidden } = context
-  const { spans, hiddenBlocks, htmlComments, layers, commentWarnings } = findHiddenSpans(text)
+  const { spans, hiddenBlocks, htmlComments, layers, commentWarnings } = findHiddenSpans(text, context.dialects)
   const remaining = spans.length > 0 ? removeSpans(text, spans) : text
   const outermost = mergeSpans(spans)
   const lineAt = createLineLookup(text)
@@ -55,7 +57,7 @@ export function removeHiddenSpans(text: string, context: PrivacyContext): string
   return remaining
 }
 
-function findHiddenSpans(text: string): FoundSpans {
+function findHiddenSpans(text: string, dialects?: PrivacyContext['dialects']): FoundSpans {
   const { code, comments, withoutCode } = scanSource(text)
   const markup = maskSpans(withoutCode, [...comments.hidden, ...comments.html])
   const splitComments = findSplitComments(text, comments.html)
@@ -67,6 +69,9 @@ function findHiddenSpans(text: string): FoundSpans {
   const spans = [...comments.hidden, ...inHtmlComments, ...hiddenBlocks]
   const outsideBlocks = maskSpans(text, hiddenBlocks)
 
+  const strayMarkers = checkStrayMarkers(withoutCode, mergeSpans(spans), dialects)
+  const warnings = [...checkComments(text, comments), ...checkHiddenRows(text, splitComments)]
+
   return {
     spans,
     hiddenBlocks,
@@ -77,8 +82,14 @@ function findHiddenSpans(text: string): FoundSpans {
       codeBlocks: code.blocks,
       comments: [...comments.html, ...comments.hidden].filter(({ start }) => outsideBlocks[start] !== MASK),
     },
-    commentWarnings: [...checkComments(text, comments), ...checkHiddenRows(text, splitComments)],
+    commentWarnings: keepMostSevere([...warnings, ...strayMarkers]),
   }
+}
+
+/** A marker gets one diagnostic: an error if there is one, or else the first. */
+function keepMostSevere(warnings: SourceWarning[]): SourceWarning[] {
+  const byOffset = Map.groupBy(warnings, ({ offset }) => offset)
+  return [...byOffset.values()].map(group => group.find(isLeak) ?? group.find(isWrongResult) ?? group[0]!)
 }
 
 const RE_DIRECTIVE = new RegExp(`^<!--\\s*(slide:|note:|answer:|@include:|[${SENTINEL_RANGE}])`)
@@ -115,7 +126,7 @@ function findHiddenInComment(text: string, comment: Span, isSplit: boolean): Hid
 
   switch (directive) {
     case undefined:
-      return isSplit || isReadAsText(text, comment) ? [comment] : []
+      return isSplit || isReadAsText(text, comment) ? [{ ...comment, marker: '<!--' }] : []
     case 'note:':
       return isSplit ? fitNoteInCell(source, comment) : findHiddenInNote(text, comment, content)
     case 'answer:':

@@ -1,4 +1,5 @@
 import type { HiddenSpan, Span } from './spans.ts'
+import { parseFormulaAt } from '../markdown/extract-formulas.ts'
 import { createSearch, RE_NEXT_HEADING } from './spans.ts'
 
 interface CommentSyntax {
@@ -19,8 +20,8 @@ const COMMENT_SYNTAXES: CommentSyntax[] = [
   { opening: /(?<![\^_])\{--(?!\})/, closing: /--\}/ },
   // kramdown
   { opening: /\{::comment\}/, closing: /\{:\/(?:comment)?\}/, isUnambiguous: true },
-  // MDX
-  { opening: /(?<!\{)\{\/\*/, closing: /\*\/\}/ },
+  // MDX. `{/*,/var/*}` is a shell's list of paths.
+  { opening: /(?<!\{)\{\/\*(?!(?:[./][\w./*-]{0,80})?,[.~]{0,2}\/[^\s{}]{0,200}\})/, closing: /\*\/\}/ },
   // LaTeX
   { opening: /\\begin\{comment\}/, closing: /\\end\{comment\}/, isUnambiguous: true },
   { opening: /\\iffalse\b/, closing: /\\(?:fi|else)\b/ },
@@ -87,13 +88,16 @@ export function findComments(text: string, withInlineCode: string): Comments {
       } else {
         comments.unclosed.push({ start, end: regex.lastIndex })
       }
+    } else if (marker.startsWith('$$')) {
+      // Two price ranges can have a comment between them.
+      if (!parseFormulaAt(text, start)) regex.lastIndex = start + '$$'.length
     } else if (!syntax) {
-      isRaw = marker.startsWith('{%') ? !marker.includes('end') : isRaw
+      isRaw = !marker.includes('end')
     } else if (!(isRaw && syntax.isTemplateTag)) {
       const closing = closings[index]!(regex.lastIndex)
       if (closing || syntax.isUnambiguous) {
         regex.lastIndex = closing?.end ?? findHeading(start)?.start ?? text.length
-        comments.hidden.push({ start, end: regex.lastIndex, ...(!closing && { unclosed: marker.trim() }) })
+        comments.hidden.push({ start, end: regex.lastIndex, [closing ? 'marker' : 'unclosed']: marker.trim() })
       } else if (isCommentStart(text, start, marker)) {
         comments.unclosed.push({ start, end: regex.lastIndex })
       }

@@ -11,6 +11,8 @@ export interface Span {
 export interface HiddenSpan extends Span {
   /** Single-line text that takes the span's place. */
   replacement?: string
+  /** The opening marker, if it is closed and could also be text. */
+  marker?: string
   /** The opening marker, if it is never closed. */
   unclosed?: string
 }

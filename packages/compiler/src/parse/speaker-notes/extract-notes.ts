@@ -1,5 +1,5 @@
 import type { TextEdit } from '../../text/apply-edits.ts'
-import type { Span } from '../scanner/spans.ts'
+import type { HiddenSpan } from '../scanner/spans.ts'
 import { applyEdits } from '../../text/apply-edits.ts'
 import { createLineLookup } from '../../text/line-lookup.ts'
 import { createCodeLookup } from '../scanner/find-code.ts'
@@ -11,7 +11,7 @@ import { createLineIndex } from './line-index.ts'
 import { NOTES_NAME_PATTERN } from './patterns.ts'
 
 /** A note's range in the text, including its markers, and its content. */
-export interface NoteSpan extends Span {
+export interface NoteSpan extends HiddenSpan {
   words: string
 }
 
@@ -48,14 +48,14 @@ const RE_ANY = new RegExp(
 )
 
 /** Extracts other tools' speaker notes from Markdown, so that none remain in the text that is published. */
-export function extractSpeakerNotes(text: string): ExtractedNotes {
+export function extractSpeakerNotes(text: string): ExtractedNotes & { spans: NoteSpan[] } {
   const { spans, ...doubtfulLines } = findNoteSpans(text)
   const lineAt = createLineLookup(text)
   const notes = spans.map(({ start, words }) => ({ text: dedentNote(words), line: lineAt(start) }))
   const removals = spans.map((span): TextEdit => ({ ...span, replacement: keepQuoteMarkers(readSpan(text, span)) }))
   const writtenNotes = notes.filter(note => note.text.trim() !== '')
 
-  return { ...copyDefinitionsToNotes(applyEdits(text, removals), writtenNotes), ...doubtfulLines }
+  return { ...copyDefinitionsToNotes(applyEdits(text, removals), writtenNotes), spans, ...doubtfulLines }
 }
 
 /**

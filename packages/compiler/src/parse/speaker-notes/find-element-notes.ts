@@ -11,7 +11,7 @@ const RE_TAG = new RegExp(
 
 /** Finds reveal.js `<aside class="notes">` and MDX `<Notes>`. An unclosed element extends to the next heading. */
 export function findElementNotes({ text, starts, findEnd }: LineIndex): NoteSpan[] {
-  const open = new Map<string, { start: number; from: number; isNotes: boolean }[]>()
+  const open = new Map<string, { start: number; from: number; marker: string; isNotes: boolean }[]>()
   const notes: NoteSpan[] = []
   for (const { 0: tag, 1: slash, 2: tagName = '', index } of text.matchAll(RE_TAG)) {
     const name = tagName.toLowerCase()
@@ -20,18 +20,19 @@ export function findElementNotes({ text, starts, findEnd }: LineIndex): NoteSpan
     open.set(name, opened)
     if (slash) {
       const element = opened.pop()
-      if (element?.isNotes) notes.push({ start: element.start, end, words: text.slice(element.from, index) })
+      if (element?.isNotes)
+        notes.push({ start: element.start, end, marker: element.marker, words: text.slice(element.from, index) })
     } else if (!tag.endsWith('/>')) {
-      opened.push({ start: index, from: end, isNotes: isNotesName(name) || hasNotesClass(tag) })
+      opened.push({ start: index, from: end, marker: `<${name}>`, isNotes: isNotesName(name) || hasNotesClass(tag) })
     }
   }
   const getLine = createLineLookup(text)
   const unclosed = [...open.values()].flat().filter(({ isNotes }) => isNotes)
   return [
     ...notes,
-    ...unclosed.map(({ start, from }) => {
+    ...unclosed.map(({ start, from, marker }) => {
       const end = (starts[findEnd.part(getLine(from) + 1)] ?? text.length + 1) - 1
-      return { start, end, words: text.slice(from, end) }
+      return { start, end, unclosed: marker, words: text.slice(from, end) }
     }),
   ]
 }
@@ -49,6 +50,8 @@ export function findBeamerNotes({ text }: LineIndex): NoteSpan[] {
     if (brace === '{') open.push(index)
     const from = brace === '}' ? open.pop() : undefined
     const start = from === undefined ? undefined : commands.get(from)
-    return start === undefined ? [] : [{ start, end: index + 1, words: text.slice(from! + 1, index) }]
+    return start === undefined
+      ? []
+      : [{ start, end: index + 1, marker: '\\note{', words: text.slice(from! + 1, index) }]
   })
 }

@@ -14,13 +14,17 @@ export function isDecksetFile(source: string): boolean {
   return RE_DECKSET_SYNTAX.test(source)
 }
 
+export function hasDeckSyntax(text: string): boolean {
+  return RE_DECK_SYNTAX.test(text)
+}
+
 /** `paragraph` is in characters. */
 const SLIDE_LIMITS = { words: 90, paragraph: 400, headings: 1 }
 const MAX_LONG_SLIDE_RATIO = 1 / 5
 
 /** Whether a text is a deck: it has deck syntax, or at least two separators divide it into short slides. */
-export function isDeck({ lines, separators, isHeading }: LineIndex): boolean {
-  if (RE_DECK_SYNTAX.test(lines.join('\n'))) return true
+export function isDeck({ text, lines, separators, isHeading }: LineIndex): boolean {
+  if (hasDeckSyntax(text)) return true
   // Two dashes below a text line are a setext heading.
   const isBreak = (at: number) =>
     /^(?:---|<!--\s*slide:)/.test(lines[at]!) || (/^--[ \t]*$/.test(lines[at]!) && lines[at - 1]?.trim() === '')
@@ -31,10 +35,10 @@ export function isDeck({ lines, separators, isHeading }: LineIndex): boolean {
       (line, at) => at >= from && at < end && (RE_NOTE_LINE.test(line) || /^\?{3}[ \t]*$/.test(line)),
     )
     const visibleLines = lines.slice(from, note < 0 ? end : note).filter(line => !line.startsWith('^'))
-    const text = visibleLines.join('\n')
+    const visible = visibleLines.join('\n')
     return (
-      text.split(/\s+/).length > SLIDE_LIMITS.words ||
-      text.split(/\n[ \t]*\n/).some(({ length }) => length > SLIDE_LIMITS.paragraph) ||
+      visible.split(/\s+/).length > SLIDE_LIMITS.words ||
+      visible.split(/\n[ \t]*\n/).some(({ length }) => length > SLIDE_LIMITS.paragraph) ||
       visibleLines.filter((_, at) => isHeading(from + at)).length > SLIDE_LIMITS.headings
     )
   }

@@ -76,3 +76,16 @@ it('checks every lesson of a folder, although one is invalid', () => {
     { file: join('lessons', '3-broken.docx'), severity: 'error' },
   ])
 })
+
+it('names the dialects that apply, and what selected them', () => {
+  const folder = createProject({
+    '.obsidian/app.json': '{}',
+    'notes/pond.md': '---\nlang: en\n---\n\n# Pond\n\n## See [[Frogs]]\n\nIt is H~2~O.\n',
+  })
+  const { stdout, stderr } = runPodium('check notes/pond.md', folder)
+  expect(stdout + stderr).toContain('notes/pond.md: read with the dialects superscripts (line 9), obsidian (.obsidian)')
+
+  const [deck] = JSON.parse(runPodium('check notes/pond.md --json', folder).stdout).decks
+  expect(deck.dialects).toContainEqual({ name: 'obsidian', reason: '.obsidian' })
+  expect(deck.slideList).toContainEqual(expect.objectContaining({ title: 'See Frogs' }))
+})

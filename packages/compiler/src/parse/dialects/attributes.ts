@@ -3,7 +3,7 @@ import { isInHeading } from './dialect.ts'
 import { FIRST_ATTRIBUTE } from './shared/link-attributes.ts'
 
 /** An ID or a class, or a key with a quoted value. `{n=1}` may be mathematics. */
-const CERTAIN_ATTRIBUTE = String.raw`(?:[. ]?\.[a-z]| #[a-z]|[a-z][\w-]+=["']|(?:data|background)-[\w-]+=)`
+const CERTAIN_ATTRIBUTE = String.raw`(?:[. ]?\.[a-z]| #[a-z]|[a-z][\w-]+=["']|(?:(?:data|background)-[\w-]+|anchor|class|id)=)`
 
 /** Attribute lists of Pandoc, Python-Markdown and markdown-it after spans, headings and inline code. */
 export const attributes: Dialect = {

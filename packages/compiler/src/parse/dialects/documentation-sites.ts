@@ -14,7 +14,7 @@ const RE_ARROW = /^(?:!>|\?>|->|~>)[ \t]+(?=\S)/
 /** Docsify callouts. */
 export const docsify: Dialect = {
   name: 'docsify',
-  selectors: { markup: [/(?<=^|\n\n)(?:[!?]>[ \t]+\S|[-~]>[ \t]+\*\*)/] },
+  selectors: { markup: [/(?<=^|\n\n)(?:[!?]>[ \t]+[^\sa-z]|[-~]>[ \t]+\*\*)/] },
   extends: [github],
   line({ line, lines, at }) {
     const arrow = RE_ARROW.exec(line)

@@ -66,7 +66,11 @@ function convertSpanAttributes({ match, text }: InlineMatch): string {
 export const kramdown: Dialect = {
   name: 'kramdown',
   selectors: {
-    markup: [new RegExp(LIST), /^[ \t>]*\{ ?[.#][a-z][^{}\n]*\}[ \t]*$/im, /<[a-z][^<>]{0,500}\smarkdown(?=[\s=>])/],
+    markup: [
+      new RegExp(LIST),
+      /(?<=\S[ \t]{0,9}\n)[ \t>]*\{ ?\.[a-z][^{}\n]*\}[ \t]*$|^#.*\n\{ ?#[a-z][^{}\n]*\}[ \t]*$/im,
+      /<[a-z][^<>]{0,500}\smarkdown(?=[\s=>])/,
+    ],
   },
   extends: [attributes, definitionLists, looseEmphasis, tableOfContents],
   tags: unwrapMarkdownInHtml,

@@ -8,8 +8,9 @@ const RE_SCRIPT =
 const RE_IMPORT_LINE = /^(?:import\s(?:.+\sfrom\s+)?|export\s.+\sfrom\s+)(['"])[^'"]+\1;?\s*$/
 
 function removeScript({ line, lines, at }: LineContext): string | undefined {
-  if (RE_IMPORT_LINE.test(line)) return ''
-  if (!RE_SCRIPT.test(line) || (lines[at - 1] ?? '').trim() !== '') return undefined
+  const isImport = RE_IMPORT_LINE.test(line)
+  const startsBlock = (lines[at - 1] ?? '').trim() === '' && (isImport ? /[{*]/.test(line) : RE_SCRIPT.test(line))
+  if (!startsBlock) return isImport ? '' : undefined
 
   for (let i = at + 1; i < lines.length && lines[i]!.trim() !== ''; i++) lines[i] = ''
   return ''

@@ -25,7 +25,8 @@ export const obsidian: Dialect = {
       /(?<![\w)[\]])\[\[(?:[\p{L}\p{N}][^[\]|#\n]*(?<! )(?:\\?\||#)|#)[\p{L}\p{N}^][^[\]\n]+\]\](?![([])/u,
       // A callout that folds, or of a kind that GitHub lacks.
       /^[ \t>]*>[ \t]*\[!(?:\w+\][+-]|(?:abstract|summary|info|todo|question|success|example|quote)\])/im,
-      // Dataview's fields, and a block ID.
+      // A task in progress, Dataview's fields, and a block ID.
+      /^[ \t]*- \[\/\] /m,
       /\[\p{L}[\p{L} -]{0,30}:: [^[\]\n]+\]|^\p{L}[\p{L} -]{0,30}:: [^\n]+\n\p{L}[\p{L} -]{0,30}:: /mu,
       /[ \t]\^(?=[a-z]*\d)(?=\d*[a-z])[a-z\d]{6}$/m,
     ],

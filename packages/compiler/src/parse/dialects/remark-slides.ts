@@ -7,8 +7,10 @@ import { createLineLookup } from '../../text/line-lookup.ts'
 import { formatPaneStart } from './shared/format-markdown.ts'
 import { isAloneOnLine } from './shared/lines.ts'
 
-/** A slide's properties, or a content class. */
-const RE_REMARK = /(?:^|\n---[ \t]*\n)\s*(?:class:[ \t]\w|(?:layout|count): (?:true|false)\b)|\n\.[a-z][\w-]*\[/
+/** A slide's first lines. Unlike Slidev's front matter, no `---` closes them. */
+const RE_PROPERTIES =
+  /(?:^\s{0,9}|\n---[ \t]*\n\n?)(?:(?:class|name|count|template|background-\w+): .*\n){1,9}[^a-z\t -]/
+const RE_CONTENT_CLASS = /^\.[a-z][\w-]*\[/m
 const RE_NOTES = /^\?{3}[ \t]*$/m
 
 const RE_RULE = /^---[ \t]*$/
@@ -74,14 +76,16 @@ function countLines(text: string, pattern: RegExp): number {
 /** Needs several slides, because an article can have a rule and any one of the markers. */
 function isRemarkDeck(text: string): boolean {
   const rules = countLines(text, RE_RULE)
-  return (rules > 0 && RE_REMARK.test(text)) || (rules > 1 && (RE_NOTES.test(text) || text.includes('\n\n--\n')))
+  const hasLayout = RE_CONTENT_CLASS.test(text) || text.includes('\nlayout: true\n') || RE_PROPERTIES.test(text)
+
+  return (rules > 0 && hasLayout) || (rules > 1 && (RE_NOTES.test(text) || text.includes('\n\n--\n')))
 }
 
 /** remark.js and xaringan slides. Their speaker notes are handled in `speaker-notes/`. */
 export const remarkSlides: Dialect = {
   name: 'remark',
   selectors: { frontmatter: /xaringan::|^(?:verticalSeparator|revealOptions):/m, markup: [isRemarkDeck] },
-  blocks: [{ detect: text => RE_REMARK.test(text) || RE_NOTES.test(text), rewrite: convertRemarkSlides }],
+  blocks: [{ rewrite: convertRemarkSlides }],
   // A lone `--` is an incremental step, or a vertical slide in reveal.js.
   line: ({ line, lines, at }) =>
     /^--[ \t]*$/.test(line) && !lines[at - 1]?.trim() && /^(?:\s*$|#)/.test(lines[at + 1] ?? '') ? '' : undefined,

@@ -267,9 +267,9 @@ export const siteTemplates: Dialect = {
       /\{\{[<%]-?\s*[\w/][^\n]{0,500}?(?:[>%]\}\}|=")|\{\{[<%]\s*\w+\s*\n/,
       /\{\{-?\s*\w+\(\s*(?:\w+=|["'][^\n]{0,200}\)\s*\}\})/,
       // Liquid. Inside a sentence, other tags may be its subject.
-      /^[ \t>]*\{%-?\s*\w[^\n]*(?:%\}[ \t]*|=["'][^\n]*)$/m,
+      /^[ \t>]*\{%-?[ \t]*\w+\b(?:[^\n]*%\}[ \t]*$|[^\n"']*["']|[ \t]*$)/m,
       /\{%-?\s*(?:end\w+\s*-?%\}|(?:link|post_url|post_link|asset_\w+|include|cite|data)\s)/,
-      /\{\{-?\s*(?:(?:site|page)\.\w|["'][^{}\n]*\|\s*\w+_url)/,
+      /\{\{-?\s*(?:(?:site|page)\.\w|["'][^{}\n]*\|\s*(?:\w*url|prepend)\b)/,
       /^[ \t]*\{\{(?:#\w+ [^\n]*|-? ?end -?)\}\}[ \t]*$/m,
       new RegExp(RE_UNKNOWN, 'm'),
     ],

@@ -105,7 +105,8 @@ function findTitleBlock(lines: string[], first: number): FrontmatterBlock | unde
     )
     raw.push('')
   }
-  if (!lines[first]!.startsWith('%') || (lines[end] ?? '').trim() !== '') return undefined
+  // In `%s is a format`, it is text.
+  if (!/^%(?:\s|$|\p{Lu}\p{Ll})/u.test(lines[first]!) || (lines[end] ?? '').trim() !== '') return undefined
   const [title = '', authors = '', date = ''] = values.map(value => value.replace(/\*\*|__|[*`]/g, '').trim())
   const keys = { title, authors: authors.split(/\s*;\s*/).filter(Boolean), date }
   raw[0] = JSON.stringify(Object.fromEntries(Object.entries(keys).filter(([, value]) => value.length > 0)))

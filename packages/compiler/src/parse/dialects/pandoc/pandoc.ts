@@ -47,7 +47,7 @@ export const pandoc: Dialect = {
     markup: [
       RE_GRID_TABLE,
       RE_SIMPLE_TABLE,
-      /^[ \t]*(?:\(@[\w-]*\)|#\.)[ \t]+\S/m,
+      /^[ \t]*(?:\(@\)|#\.)[ \t]+\S/m,
       /\n\n\| [^|\n]+\n\| [^|\n]+$/m,
       /^\. \. \.[ \t]*\n(?=[\s\S]{0,4000}?\n\. \. \.[ \t]*\n)/m,
     ],
@@ -72,7 +72,9 @@ export const pandoc: Dialect = {
 
     const next = lines[at + 1] ?? ''
     const [number, indent = ''] = RE_NUMBER.exec(line) ?? []
-    if (number !== undefined) return `${indent}1. ${line.slice(number.length)}`
+    // A line that continues a paragraph can start with a mention.
+    const isMention = /\(@\w/.test(number ?? '') && /^\p{L}/u.test(lines[at - 1] ?? '')
+    if (number !== undefined && !isMention) return `${indent}1. ${line.slice(number.length)}`
     const [, content] = RE_LINE.exec(line) ?? []
     if (content !== undefined && !/^\|[ :-]+\|/.test(next)) return `${content}${RE_LINE.test(next) ? '\\' : ''}`
     if (!RE_PAUSE.test(line)) return undefined

@@ -26,6 +26,6 @@ function fixFlankingEmphasis({ match, text }: Pick<InlineMatch, 'match' | 'text'
 /** Emphasis as Python-Markdown, kramdown, Pandoc and most Chinese and Japanese sites read it. */
 export const looseEmphasis: Dialect = {
   name: 'loose-emphasis',
-  selectors: { markup: [text => text.matchAll(RE_EMPHASIS).some(match => fixFlankingEmphasis({ match, text }))] },
+  selectors: { markup: [text => [...text.matchAll(RE_EMPHASIS)].some(match => fixFlankingEmphasis({ match, text }))] },
   inline: [{ pattern: RE_EMPHASIS, replace: fixFlankingEmphasis }],
 }

@@ -31,6 +31,8 @@ export const mkdocs: Dialect = {
       /^[ \t]*!!! ?(?:note|tip|info|warning|danger|example|important)(?: "[^\n]*")?[ \t]*$/im,
       /^[ \t]*\/{3,} ?(?:[\w-]+ \| \S|(?:note|tip|info|warning|danger|caption|details)[ \t]*$)/m,
       /\+\+(?:(?:ctrl|alt|shift|cmd)\+[a-z\d+-]{1,40}|enter|esc|tab)\+\+/,
+      // Inline code with a language.
+      /[ (](?=`#!(?:python|py|js|css|html|yaml|json) [^-])/,
       RE_ICON,
       RE_ABBREVIATION,
       RE_PERMALINK,

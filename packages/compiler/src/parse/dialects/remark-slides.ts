@@ -78,7 +78,10 @@ function isRemarkDeck(text: string): boolean {
   const rules = countLines(text, RE_RULE)
   const hasLayout = RE_CONTENT_CLASS.test(text) || text.includes('\nlayout: true\n') || RE_PROPERTIES.test(text)
 
-  return (rules > 0 && hasLayout) || (rules > 1 && (RE_NOTES.test(text) || text.includes('\n\n--\n')))
+  if (rules > 0 && hasLayout) return true
+
+  const steps = text.split('\n\n--\n').length - 1
+  return rules > 1 ? steps > 0 || RE_NOTES.test(text) : steps > 1 && /^notes?:/im.test(text)
 }
 
 /** remark.js and xaringan slides. Their speaker notes are handled in `speaker-notes/`. */

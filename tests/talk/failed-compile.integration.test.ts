@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { appendFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'
+import { parseSync } from '@slidev/parser'
 import { expect, it } from 'vitest'
 import { createClone, readText, runNode } from './create-clone.ts'
 
@@ -150,4 +151,8 @@ it('stops at a possible leak on every run, and presents the other slides', { tim
   expect(run('deck')).toMatchObject({ status: 1 })
   expect(present()).not.toMatch(/layoffs|four words/)
   expect(readText(clone, 'slides.md')).toBe(edited)
+
+  write('slides.md', edited.replace('# Mine', '# Watch').replace('routeAlias: watch', '$&\nhide: true'))
+  const { slides } = parseSync(present(), 'slides.md')
+  expect(slides.filter(({ frontmatter }) => frontmatter.hide).map(({ title }) => title)).toEqual(['Watch'])
 })

@@ -16,7 +16,7 @@ import { compileArticle, getDeckPath } from './compile.ts'
 import { createRootStubs } from './create-stubs.ts'
 import { loadDeckSources } from './load-deck-sources.ts'
 import { parseLanguage } from './parse-options.ts'
-import { mergeWithoutLeaks, writeFallback } from './save-deck.ts'
+import { applyRemovals, mergeWithoutLeaks, writeFallback } from './save-deck.ts'
 import { writeDecks } from './write-decks.ts'
 
 export interface PresentedDeck extends Pick<
@@ -31,6 +31,9 @@ type MarkerError = BlockedError | ArticleError
 
 /** The parser rejects only those directives and blocks that would otherwise publish private text. */
 const MARKER_CODES: readonly string[] = ['invalid-directive', 'invalid-exercise']
+
+const EDITS_SUSPENDED =
+  "until you fix the errors, the presentation doesn't have your edits, or the slides that you hid, deleted or reworded"
 
 function isMarkerError(error: unknown): error is MarkerError {
   if (error instanceof BlockedError) return true
@@ -122,9 +125,13 @@ async function writeWithoutLeaks(
   }
 
   // With any other leak, every edit may repeat private text.
-  const keepsEdits = safePart && errors.every(({ code }) => code === 'hidden-words')
-  const text = keepsEdits ? await mergeWithoutLeaks(safePart, committed) : compiled.deck.text
-  return { ...result, entry: await writeFallback(files, text) }
+  const keepsEdits = errors.every(({ code }) => code === 'hidden-words')
+  const applyEdits = keepsEdits ? mergeWithoutLeaks : applyRemovals
+  const edited = safePart && (await tryDespiteMarkers(applyEdits(safePart, committed)))
+  const text = edited ?? (await compileEmptyDeck(requested, output)).deck.text
+
+  const notices = committed.isEdited && !keepsEdits ? [`${committed.file}: note: ${EDITS_SUSPENDED}`] : []
+  return { ...result, notices, entry: await writeFallback(files, text) }
 }
 
 export async function compilePresented(requested: ArticleSource, options: ArticleOptions): Promise<PresentedDeck> {

@@ -24,6 +24,7 @@ import { findLostIllustration } from './find-lost-illustration.ts'
 import { compareReadingView } from './merge/compare-reading-view.ts'
 import { hashSections } from './merge/hash-sections.ts'
 import { listHiddenText } from './merge/hidden-text.ts'
+import { hideRemovedSlides } from './merge/hide-removed-slides.ts'
 import { readMergeBase } from './merge/merge-base.ts'
 import { addPartChecksums, mergeDecks } from './merge/merge-decks.ts'
 import { writeMergedDeck } from './merge/write-merged-deck.ts'
@@ -151,6 +152,14 @@ export async function mergeWithoutLeaks(compiled: CompiledSources, { text, file 
   // Only a comment spares an edit that has its words.
   const hidden = generated.hidden.map(line => ({ ...line, comment: undefined }))
   return mergeDecks(text, { ...generated, hidden }, file).text
+}
+
+/** Returns the article's slides, without those that would show what was removed by hand. Undefined if none is left. */
+export async function applyRemovals(compiled: CompiledSources, committed: CommittedDeck): Promise<string | undefined> {
+  if (!committed.isEdited) return compiled.deck.text
+
+  const { text } = await generateCommittedDeck(compiled)
+  return hideRemovedSlides(compiled.deck.text, text, committed.text, committed.file)
 }
 
 function getFallbackPath({ path }: DeckFiles): string {

@@ -4,6 +4,7 @@ import type { SlideVersions } from '../deck/merge/match-slides.ts'
 import migrations from '#extension/migrations'
 import { hashHiddenWords } from '../deck/merge/hidden-text.ts'
 import { listSections } from '../deck/merge/list-sections.ts'
+import { addHideKey } from '../deck/merge/slide-parts.ts'
 import { hashValue } from '../slidev/checksum-block.ts'
 
 /** Whether a line is one of the paragraphs that its section took from the parent's. */
@@ -46,9 +47,6 @@ export function hideSplitSlide(slides: SlideVersions[]): SlideVersions[] {
 
   return slides.map(slide => {
     const { generated } = slide
-    if (!generated || generated.alias !== id) return slide
-
-    const parts = new Map(generated.parts).set('hide', { text: 'hide: true', value: '[true]' })
-    return { ...slide, generated: { ...generated, parts, raw: undefined } }
+    return generated && generated.alias === id ? { ...slide, generated: addHideKey(generated) } : slide
   })
 }

@@ -46,7 +46,10 @@ function mapHiddenLines(hidden: HiddenText[]): MergeBase['hidden'] {
   return new Map(hidden.map(({ checksum, follows }) => [checksum, getSlideId({ alias: follows })]))
 }
 
-function createMergeBase({ text, hidden, sections }: GeneratedDeck, slides: SplitSlide[] = splitDeck(text)): MergeBase {
+export function createMergeBase(
+  { text, hidden, sections }: GeneratedDeck,
+  slides: SplitSlide[] = splitDeck(text),
+): MergeBase {
   const texts = hashSlides(text)
   return {
     slides: new Map(slides.map(slide => [getSlideId(slide), hashParts(slide)])),

@@ -107,6 +107,11 @@ export function takeParts(slide: SplitSlide, source: SplitSlide, names: string[]
   return { ...slide, parts, raw: undefined }
 }
 
+export function addHideKey(slide: SplitSlide): SplitSlide {
+  const parts = new Map(slide.parts).set('hide', { text: 'hide: true', value: '[true]' })
+  return { ...slide, parts, raw: undefined }
+}
+
 export function listDifferentParts(slide: SplitSlide, other: SplitSlide): string[] {
   const names = new Set([...slide.parts.keys(), ...other.parts.keys()])
   return [...names].filter(name => slide.parts.get(name)?.value !== other.parts.get(name)?.value)

@@ -95,6 +95,23 @@ describe('a revision', () => {
     expect(text).toMatch(/other\.svg.*Ants/s)
   })
 
+  it.each([
+    'begin:\n- kubectl create secret generic db --from-literal=key=zq\n---\nkubectl get pods',
+    'kubectl apply -f - <<EOF\napiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData: {key: zq}\nEOF',
+    '$ kubectl get nodes\nNAME\nzq.internal',
+    'nodes: 2 # as on zq\n---\nkubectl get nodes',
+  ])("keeps the scene %j, but doesn't send what its slide doesn't show", async script => {
+    const scene = createSlide('Scene', fence('scene', script))
+    const shown = 'nodes: 2\n---\n# Look\n$ kubectl run shown --image=nginx\n$ sleep 5'
+    const revise = await openOutline([scene, createSlide('Plain', fence('scene', shown)), A])
+    const { text, prompts } = await revise([createEdits('keep 2-3', 'replace 4', B)])
+
+    expect(prompts.join()).not.toContain('zq')
+    expect(prompts[0]).toContain(shown)
+    expect(text).toContain(scene)
+    expect(text).toContain(B)
+  })
+
   it('needs the end marker, unless it names every slide', async () => {
     const { best, prompts } = await (await openOutline([A, B]))(['<!-- keep 2 -->'])
     expect({ best, rounds: prompts.length }).toEqual({ best: undefined, rounds: 2 })

@@ -15,6 +15,7 @@ import { removeFigureNumbers } from '../../transform/number-figures.ts'
 import { listPublicBlocks } from '../../transform/public-content.ts'
 import { readOutline } from '../read-outline.ts'
 import { findSectionIndex } from './draft.ts'
+import { hasUnshownInput } from './has-unshown-input.ts'
 
 /** What the compiler reads in a section, in a form that doesn't depend on the section's place. */
 export interface SectionContent {
@@ -24,6 +25,8 @@ export interface SectionContent {
   notes: string[]
   /** The words of its script. */
   script: string[]
+  /** One of its scenes runs on text that no slide shows. */
+  hasUnshownInput?: boolean
 }
 
 export interface OutlineContents {
@@ -93,6 +96,7 @@ export function readContents(formatted: FormattedDraft, findText?: TextLookup): 
   }
   for (const directive of [...article.directives, ...article.slideDirectives]) {
     getSection(directive.line).published += printDirective(directive)
+    if (hasUnshownInput(directive)) getSection(directive.line).hasUnshownInput = true
     for (const note of directive.notes ?? []) addBlock(note, directive.line, false)
   }
 

@@ -49,9 +49,10 @@ function listImageUrls({ text }: FormattedDraft, file: string): string[] {
 /** Guards against private text that is left, and finds a slide that depends on something which the model doesn't get. */
 function isEquivalent(excerpt: FormattedDraft, original: SectionContent, footnotes: string[]): boolean {
   const contents = readContents(excerpt)
-  const { published, notes, script } = contents.sections[1]!
+  const { published, notes, script, hasUnshownInput } = contents.sections[1]!
   return (
     published === original.published &&
+    !hasUnshownInput &&
     notes.length + script.length === 0 &&
     contents.footnotes.every(text => footnotes.includes(text))
   )

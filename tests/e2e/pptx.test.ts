@@ -31,6 +31,26 @@ it('exports an article as editable PowerPoint slides, with only its speaker note
   expect(findAll(slides[5]!.root, 'a:buClr').flatMap(color => findAll(color, 'a:srgbClr'))).toHaveLength(2)
 })
 
+it('indents wrapped code, and exempts code from spelling checks', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'podium-pptx-'))
+  onTestFinished(() => rm(folder, { recursive: true, force: true }))
+  const code = `def mittel(werte):\n    return ${'sum(werte) + '.repeat(9)}1`
+  const slides = `## Code\n\n\`\`\`{.python .numberLines}\n${code}\n\`\`\`\n\n## Text\n\n- Rufe \`mittel\` auf\n- Fertig\n`
+  await writeFile(join(folder, 'mittel.md'), `---\ntitle: Mittelwert\nlang: de\n---\n\n${slides}`)
+  await runCommand(process.execPath, [PODIUM_CLI, 'export', join(folder, 'mittel.md'), '--format=pptx'])
+  const [, block, text] = readPptx(await readFile(join(folder, 'mittel.pptx'))).slides
+
+  const lines = findAll(block!.root, 'a:p').filter(line => line.textContent!.includes('werte'))
+  const margins = lines.map(line => Number(readAttributes(line, 'a:pPr', 'marL')[0]))
+  expect(lines.map(line => -Number(readAttributes(line, 'a:pPr', 'indent')[0]))).toEqual(margins)
+  // The number's three columns, the line's own indent, and two more.
+  expect(margins[1]! / margins[0]!).toBeCloseTo(9 / 5)
+  expect(new Set(lines.flatMap(line => readAttributes(line, 'a:rPr', 'noProof')))).toEqual(new Set(['1']))
+
+  const exempt = findAll(text!.root, 'a:r').filter(run => readAttributes(run, 'a:rPr', 'noProof')[0])
+  expect(exempt.map(run => run.textContent)).toEqual(['mittel'])
+})
+
 const MEDIA_ARTICLE = String.raw`---
 title: Samples
 lang: en

@@ -59,6 +59,8 @@ export interface TextParagraph extends Animated {
   /** Zero-based list depth. */
   level?: number
   indent?: number
+  /** Only wrapped lines are indented. */
+  isHanging?: boolean
   marker?: ListMarker
   /** Defaults to the colour of the text. */
   markerColor?: string

@@ -2,8 +2,19 @@
 import type { TableCell, TableShape, TextParagraph, TextRun, TextShape } from '../types.ts'
 import type { ClickReader } from './read-clicks.ts'
 import type { LinkResolver } from './read-runs.ts'
+import { getHangingIndent } from '#compiler/typography'
 import { fixLineBreaks } from './fix-line-breaks.ts'
-import { getBackground, getFill, getScale, isVisible, mergeRects, parsePixels, toBox, toHexColor } from './measure.ts'
+import {
+  getBackground,
+  getFill,
+  getScale,
+  isVisible,
+  measureFallbackWidth,
+  mergeRects,
+  parsePixels,
+  toBox,
+  toHexColor,
+} from './measure.ts'
 import { readMarker } from './read-list-marker.ts'
 import { createRun, FORMULA_MARK, listNonTextElements, readRuns } from './read-runs.ts'
 
@@ -263,12 +274,20 @@ export function readCode(pre: Element, context: SlideContext): TextShape {
       if (text) line.push({ ...run, text: expandTabs(text, line, Number(style.tabSize) || 1) })
     }
   }
-  if (pre.closest('.slidev-code-line-numbers')) {
-    const start = Number(style.getPropertyValue('--start') || 1)
-    const digits = String(start + paragraphs.length - 1).length
-    paragraphs.forEach(({ runs }, index) =>
-      runs.unshift({ ...blank, text: `${String(start + index).padStart(digits)}  ` }),
-    )
+
+  const hasNumbers = pre.closest('.slidev-code-line-numbers') !== null
+  const start = Number(style.getPropertyValue('--start') || 1)
+  const digits = String(start + paragraphs.length - 1).length
+  const signs = pre.querySelector('.sign')?.textContent.length ?? 0
+  for (const [index, paragraph] of paragraphs.entries()) {
+    const code = paragraph.runs.map(({ text }) => text).join('')
+    const number = hasNumbers ? `${String(start + index).padStart(digits)}  ` : ''
+    if (number) paragraph.runs.unshift({ ...blank, text: number })
+
+    // Any line may wrap once the text is edited, or in another font.
+    const columns = number.length + signs + getHangingIndent(code.slice(signs))
+    paragraph.indent = measureFallbackWidth([{ ...(runs[0] ?? blank), text: ' '.repeat(columns) }])
+    paragraph.isHanging = true
   }
 
   const box = toBox(pre.getBoundingClientRect(), context.slide)

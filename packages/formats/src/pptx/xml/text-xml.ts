@@ -87,6 +87,7 @@ function renderRunProperties(run: TextRun, context: PartContext): string {
     run.isUnderlined && 'u="sng"',
     run.isStruck && 'strike="sngStrike"',
     run.letterSpacing && `spc="${toCentipoints(run.letterSpacing)}"`,
+    run.isCode && 'noProof="1"',
     run.script && `baseline="${run.script === 'super' ? 30_000 : -25_000}"`,
   ]
   const typeface = getTypeface(run, context)
@@ -131,9 +132,9 @@ function renderSpacing({ lineHeight, spaceBefore }: TextParagraph): string {
 }
 
 function renderParagraph(paragraph: TextParagraph, context: PartContext): string {
-  const { runs, align, isRtl, marker, level = 0, indent = 0 } = paragraph
+  const { runs, align, isRtl, marker, isHanging, level = 0, indent = 0 } = paragraph
   const side = align === 'center' ? 'ctr' : (align === 'end') === Boolean(isRtl) ? 'l' : 'r'
-  const hanging = marker ? indent / (level + 1) : 0
+  const hanging = marker || isHanging ? indent / (level + 1) : 0
   const attributes = [
     marker?.type !== 'inherited' && `marL="${toEmu(indent)}" indent="${toEmu(-hanging)}"`,
     `lvl="${Math.min(level, 8)}"`,

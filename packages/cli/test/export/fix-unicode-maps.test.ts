@@ -1,3 +1,4 @@
+import { Buffer } from 'node:buffer'
 import { PDFDocument, PDFName } from 'pdf-lib'
 import { expect, it } from 'vitest'
 import { setPdfCreator } from '../../src/export/pdf/creator-metadata.ts'
@@ -39,4 +40,15 @@ it('restores it in a handout and in speaker notes too', async () => {
 
 it('does not pass a placeholder box off as its character', async () => {
   expect(await readGlyph('00', '0000')).not.toContain('车')
+})
+
+it('leaves glyph 700 and the letter ʼ alone', async () => {
+  const map = '2 beginbfchar\n<02BC> <04B6>\n<0041> <02BC>\nendbfchar\nendcmap'
+  const pdf = await PDFDocument.create()
+  const addStream = (text: string) => pdf.context.register(pdf.context.stream(text))
+  const { node } = pdf.addPage()
+  node.setFontDictionary(PDFName.of('F1'), pdf.context.register(pdf.context.obj({ ToUnicode: addStream(map) })))
+  node.set(PDFName.of('Contents'), addStream('BT\n/F1 20 Tf\n<02BC0041> Tj\nET'))
+
+  expect(Buffer.from(await finishSlides(await pdf.save())).toString('latin1')).toContain(map)
 })

@@ -74,14 +74,14 @@ function buildPageLabels(pages: PdfPageInfo[]): PdfValue[] {
 /** Sets each link's alternative text: the title for a slide, the URL for a web page. */
 function describeLinks(pdf: PdfFile, pages: PdfPageInfo[]): void {
   for (const link of listPages(pdf).flatMap(page => getArray(pdf, page, 'Annots'))) {
-    const uri = lookUp(pdf, link, 'A', 'URI')
-    const url = typeof uri === 'string' && uri.startsWith('(') ? uri.slice(1, -1) : undefined
     // Chromium's destination name for a slide's first page starts with the slide number.
     const destination = lookUp(pdf, link, 'Dest')
     const slide = typeof destination === 'string' ? Number.parseInt(destination.slice(1)) : undefined
 
-    const description = url ?? pages.find(page => page.slide === slide)?.title
-    if (description) getDict(pdf, link)?.set('Contents', encodeText(description))
+    const title = pages.find(page => page.slide === slide)?.title
+
+    const description = lookUp(pdf, link, 'A', 'URI') ?? (title && encodeText(title))
+    if (description) getDict(pdf, link)?.set('Contents', description)
   }
 }
 

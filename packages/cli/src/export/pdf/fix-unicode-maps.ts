@@ -2,8 +2,12 @@
 import type { PdfDict, PdfFile } from './pdf-file.ts'
 import { decodeUtf16Hex, getDict } from './pdf-file.ts'
 
-/** The UTF-16 text of each glyph code, both in hex. */
-type GlyphTexts = Map<string, string>
+interface FontUsage {
+  /** The UTF-16 text of each glyph code that has an `ActualText`, both in hex. */
+  texts: Map<string, string>
+  /** The runs of glyph codes without one. They mean what the font's map says. */
+  plainRuns: Set<string>
+}
 
 /** A change of font, the start of a span with its real text, or the glyph that ends a span. */
 const RE_TEXT_OPERATOR = /\/(\w+) [\d.]+ Tf|\/ActualText <FEFF([\dA-F]+)>|<([\dA-F]+)> Tj(\s+EMC)?/g
@@ -11,8 +15,10 @@ const RE_CJK_CHARACTER = /^[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}\p{scx=Ha
 /** The placeholder box, which must keep counting as missing text. */
 const RE_NOTDEF = /^0+$/
 
-/** Adds the glyphs of a page or a form that have an `ActualText` to those of their fonts. */
-function collectGlyphTexts(pdf: PdfFile, owner: string, textsByFont: Map<PdfDict, GlyphTexts>): void {
+const APOSTROPHE = '2019'
+
+/** Records how a page or a form uses its fonts. */
+function collectGlyphTexts(pdf: PdfFile, owner: string, usages: Map<PdfDict, FontUsage>): void {
   const fonts = getDict(pdf, owner, 'Resources', 'Font')
   if (!fonts) return
 
@@ -25,17 +31,23 @@ function collectGlyphTexts(pdf: PdfFile, owner: string, textsByFont: Map<PdfDict
       font = getDict(pdf, fonts, fontName)
       continue
     }
-    if (
-      font &&
-      code &&
-      endsSpan &&
-      spanText &&
-      !RE_NOTDEF.test(code) &&
-      RE_CJK_CHARACTER.test(decodeUtf16Hex(spanText))
-    )
-      textsByFont.getOrInsert(font, new Map()).set(code, spanText)
+    if (font && code) {
+      const { texts, plainRuns } = usages.getOrInsertComputed(font, () => ({ texts: new Map(), plainRuns: new Set() }))
+      if (!spanText) plainRuns.add(code)
+      else if (endsSpan && !RE_NOTDEF.test(code) && isRestored(spanText)) texts.set(code, spanText)
+    }
     spanText = actualText
   }
+}
+
+function isRestored(text: string): boolean {
+  return text === APOSTROPHE || RE_CJK_CHARACTER.test(decodeUtf16Hex(text))
+}
+
+/** Whether a glyph is also drawn for the character in the font's map, as for the letter ʼ in Ukrainian. */
+function hasPlainUse(code: string, { plainRuns }: FontUsage): boolean {
+  const pattern = new RegExp(`^(?:.{${code.length}})*?${code}`)
+  return plainRuns.values().some(run => pattern.test(run))
 }
 
 /**
@@ -43,19 +55,16 @@ function collectGlyphTexts(pdf: PdfFile, owner: string, textsByFont: Map<PdfDict
  * letter ʼ, 门 as the radical that shares its glyph, and the Japanese form of a character in a Chinese font as nothing.
  */
 export function fixUnicodeMaps(pdf: PdfFile): void {
-  const textsByFont = new Map<PdfDict, GlyphTexts>()
-  for (const owner of pdf.findObjects('Resources')) collectGlyphTexts(pdf, owner, textsByFont)
+  const usages = new Map<PdfDict, FontUsage>()
+  for (const owner of pdf.findObjects('Resources')) collectGlyphTexts(pdf, owner, usages)
 
-  for (const font of pdf.findObjects('ToUnicode').map(ref => getDict(pdf, ref))) {
-    const ref = font?.get('ToUnicode')
-    if (!font || typeof ref !== 'string') continue
+  for (const [font, usage] of usages) {
+    const ref = font.get('ToUnicode')
+    const texts = [...usage.texts].filter(([code, text]) => text !== APOSTROPHE || !hasPlainUse(code, usage))
+    if (typeof ref !== 'string' || texts.length === 0) continue
 
     // A later entry overrides an earlier one.
-    const entries = [...(textsByFont.get(font) ?? [])].map(
-      ([code, text]) => `1 beginbfchar\n<${code}> <${text}>\nendbfchar\n`,
-    )
-    const original = pdf.readStream(ref)
-    const fixed = original.replaceAll('<02BC>', '<2019>').replace('endcmap', `${entries.join('')}endcmap`)
-    if (fixed !== original) pdf.writeStream(ref, fixed)
+    const entries = texts.map(([code, text]) => `1 beginbfchar\n<${code}> <${text}>\nendbfchar\n`)
+    pdf.writeStream(ref, pdf.readStream(ref).replace('endcmap', `${entries.join('')}endcmap`))
   }
 }

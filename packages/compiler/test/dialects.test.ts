@@ -113,7 +113,7 @@ describe('markdown dialects', () => {
   })
 
   it('strips the language from inline code', () => {
-    expect(getSectionMarkdown('Write `#!python range(9)` or `ls`{.sh}, after `#!/bin/sh`.')).toContain(
+    expect(getSectionMarkdown('!!! note\n\n    Write `#!python range(9)` or `ls`{.sh}, after `#!/bin/sh`.')).toContain(
       'Write `range(9)` or `ls`, after `#!/bin/sh`.',
     )
   })

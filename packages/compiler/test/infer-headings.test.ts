@@ -26,13 +26,14 @@ it('infers only bold headings if the text has a title', () => {
 })
 
 it.each([
-  ['above their text without an empty line', (name: string) => `${name}\n`],
-  ['with a number', (name: string, at: number) => `${at + 1}. ${name}\n\n`],
-])('infers headings %s', (_, heading) => {
-  const names = ['A divided city', 'The evening of 9 November']
+  ['above their text without an empty line', ['A divided city', 'The opening'], '\n'],
+  ['with a number, which stays out of their ID', ['1. A divided city', '2. The opening'], '\n\n'],
+])('infers headings %s', (_, names, separator) => {
   const text = 'From 1961 on a wall ran through Berlin, and families could not visit\neach other.'
-  const written = names.map((name, at) => `${heading(name, at)}${text}\n\n`).join('')
-  expect(getTitles(`The Berlin Wall\n\n${written}`)).toEqual(['The Berlin Wall', ...names])
+  const article = `The Berlin Wall\n\n${names.map(name => `${name}${separator}${text}\n\n`).join('')}`
+
+  expect(getTitles(article)).toEqual(['The Berlin Wall', ...names])
+  expect(compile(article, { file: 'lesson.txt' }).slides[1]!.id).toBe('a-divided-city')
 })
 
 it("doesn't treat a hard-wrapped line as a heading", () => {

@@ -3,7 +3,10 @@ import type { Article } from './article.ts'
 import GithubSlugger, { slug } from 'github-slugger'
 import { hasVisibleText, toPlainText, withData } from './nodes.ts'
 
-const RE_HEADING_ID = /\{ ?#([^\s{}]+)(?: [^{}]*)?\}$/
+/** `#id`, `.class`, `key=value`, or Pandoc's `-`. */
+const ATTRIBUTE = String.raw`(?:[#.][^\s{}]+|[\w:-]+=(?:"[^"{}]*"|'[^'{}]*'|[^\s{}"']*)|-)`
+/** Only attributes may follow the ID, so Svelte's `{#if user}` is text. */
+const RE_HEADING_ID = new RegExp(String.raw`\{ ?#([^\s{}]+)(?: +${ATTRIBUTE})* *\}$`)
 
 /** Returns a heading's visible text, which may be empty, and its Zola-style `{#id}`. */
 export function parseHeading(heading: Heading): { title: PhrasingContent[]; id?: string } {

@@ -167,6 +167,8 @@ declare module 'mdast' {
     goesOn?: boolean
     /** The single-item list that this caption stands for. */
     listItem?: List
+    /** The number of the list item that was taken for a heading. */
+    listNumber?: number
     /** Replaces a heading's text as the source of its ID. */
     slugText?: string
     /** Whether the heading is the cover's title. By default, that depends on the other headings. */

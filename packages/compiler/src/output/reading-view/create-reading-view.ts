@@ -345,9 +345,10 @@ function splitLead(blocks: RootContent[]): { lead?: Paragraph; rest: RootContent
   const [strong, ...words] = first.children
   const [next, ...more] = words
   const left: PhrasingContent[] = next?.type === 'text' ? [{ ...next, value: next.value.trimStart() }, ...more] : words
+  const isAllBold = left.every(node => node.type === 'break' || (node.type === 'text' && node.value.trim() === ''))
   return {
     lead: { ...first, children: strong.children },
-    rest: toPlainText(left as RootContent[]) === '' ? others : [{ ...first, children: left }, ...others],
+    rest: isAllBold ? others : [{ ...first, children: left }, ...others],
   }
 }
 

@@ -3,6 +3,7 @@ import type { TreeContext } from '../context.ts'
 import { withData } from '../../model/nodes.ts'
 import { rewriteTree } from '../../model/tree.ts'
 import { sliceCodeLines } from '../../text/code/line-marks.ts'
+import { mkdocs } from '../dialects/mkdocs.ts'
 import { isPrivateChunk } from '../privacy/private-code-chunks.ts'
 import { parseChunkOptions, parseFenceOptions } from './parse-fence-options.ts'
 import { readCodeMarks } from './read-code-marks.ts'
@@ -11,12 +12,16 @@ import { readCodeMarks } from './read-code-marks.ts'
 const RE_CHUNK = /^\{\.?[a-z]\w*/i
 const RE_OPTIONS = /^(?:[ \t]*(?:#|\/\/|--|%%)\|.*(?:\n|$))+/
 
+/** MkDocs' `#!python range(9)`. Elsewhere, `#!perl -w` is a shebang. */
+const RE_INLINE_LANGUAGE = /^#!\w+ (?=\S)/
+
 /** Moves what tells a site generator how to display or run code into `data`. Hidden chunks are flagged as private. */
-export function stripCodeAnnotations(blocks: RootContent[], { hidesChunks }: TreeContext): RootContent[] {
+export function stripCodeAnnotations(blocks: RootContent[], { hidesChunks, dialects }: TreeContext): RootContent[] {
+  const isMkdocs = dialects.syntaxes.includes(mkdocs)
+
   return rewriteTree(blocks, {
     enter(node) {
-      // MkDocs syntax for the language of inline code: `#!python range(9)`.
-      if (node.type === 'inlineCode') return { ...node, value: node.value.replace(/^#!\w+ (?=\S)/, '') }
+      if (node.type === 'inlineCode' && isMkdocs) return { ...node, value: node.value.replace(RE_INLINE_LANGUAGE, '') }
       return node.type === 'code'
         ? stripBlockAnnotations(readCodeMarks(putLanguageFirst(node)), hidesChunks)
         : undefined

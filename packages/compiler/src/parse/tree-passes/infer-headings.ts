@@ -2,7 +2,7 @@ import type { Heading, Paragraph, RootContent, Text } from 'mdast'
 import type { Article } from '../../model/article.ts'
 import type { ReadContext } from '../context.ts'
 import { slug } from 'github-slugger'
-import { toPlainText, withData } from '../../model/nodes.ts'
+import { createText, mergeTextNodes, toPlainText, withData } from '../../model/nodes.ts'
 import { countWords } from '../../text/prose/terms.ts'
 
 const MAX_HEADING_LENGTH = 60
@@ -35,7 +35,18 @@ function isHeadingCandidate(block: RootContent | undefined): block is Paragraph 
 function unwrapNumberedHeading(block: RootContent, next: RootContent | undefined): RootContent {
   if (block.type !== 'list' || !block.ordered || block.children.length > 1 || next?.type !== 'paragraph') return block
   const [line, ...others] = block.children[0]!.children
-  return others.length === 0 && isHeadingCandidate(line) ? line : block
+  if (others.length > 0 || !isHeadingCandidate(line)) return block
+
+  // As in a list, the number isn't part of the ID.
+  return withData(line, { listNumber: block.start ?? 1, slugText: toPlainText(line) })
+}
+
+/** Puts the number of an unwrapped list item back into its text, whether or not that became a heading. */
+function restoreListNumber(block: RootContent): RootContent {
+  const number = block.data?.listNumber
+  if (number === undefined || (block.type !== 'heading' && block.type !== 'paragraph')) return block
+
+  return { ...block, children: mergeTextNodes([createText(`${number}. `), ...block.children]) }
 }
 
 /** Splits off a paragraph's first line if it ends early, which shows that the break is deliberate. */
@@ -50,12 +61,12 @@ function splitFirstLine(block: RootContent): RootContent[] {
   const [ends, begins] = [line.length, line.length + 1].map(length => start.offset! + length)
   const above = { start, end: { line: start.line, column: start.column + line.length, offset: ends } }
   const below = { start: { line: start.line + 1, column: 1, offset: begins }, end }
-  const createText = (value: string, position: Text['position']): Text => ({ type: 'text', value, position })
+  const placeText = (value: string, position: Text['position']): Text => ({ type: 'text', value, position })
   return [
-    { type: 'paragraph', children: [createText(line, above)], position: above },
+    { type: 'paragraph', children: [placeText(line, above)], position: above },
     {
       type: 'paragraph',
-      children: [createText([next, ...others].join('\n'), { ...below, end: first.position?.end ?? end }), ...rest],
+      children: [placeText([next, ...others].join('\n'), { ...below, end: first.position?.end ?? end }), ...rest],
       position: below,
     },
   ]
@@ -98,7 +109,9 @@ export function inferHeadings(blocks: RootContent[], article: Article, context: 
   if (converted === blocks || RE_HIDES_SECTION.test(article.text)) return converted
 
   const headings = converted.filter(({ type }) => type === 'heading')
-  const ids = new Map(headings.map(heading => [heading.position?.start.offset, slug(toPlainText(heading))]))
+  const ids = new Map(
+    headings.map(heading => [heading.position?.start.offset, slug(heading.data?.slugText ?? toPlainText(heading))]),
+  )
   const findId = (block: RootContent) => ids.get(block.position?.start.offset)
   const next = mapNextBlocks(blocks)
 
@@ -154,9 +167,9 @@ function convertLines(input: RootContent[], { meta }: Article, isText: BlockTest
       return isAboveText(block) ? [[block, parts.has(contentBlocks[at - 1]!) ? 3 : 2]] : []
     }),
   )
-  return blocks.map(block =>
-    depths.has(block) && !isText(block) ? toHeading(block as Paragraph, depths.get(block)!) : block,
-  )
+  return blocks
+    .map(block => (depths.has(block) && !isText(block) ? toHeading(block as Paragraph, depths.get(block)!) : block))
+    .map(restoreListNumber)
 }
 
 /** Whether a line is a formula typed without TeX: `CO₂ + H₂O → H₂CO₃`, `a = 4 + 2n`. */

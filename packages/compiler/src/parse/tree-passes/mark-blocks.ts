@@ -10,8 +10,8 @@ import { buildWordPattern } from '../../text/word-lists/word-pattern.ts'
 const RE_CAPTION_PREFIX = /^(?:(?:table|tableau|tabelle|tabla|tabella|tabel)\s?)?:\s+/i
 /** A numbered prefix stays part of the caption. */
 const RE_NUMBERED = /^(?:table|tableau|tabelle|tabla|tabella|tabel)\s\d+(?:\.\d+)*\s?[:.–—-]\s/i
-/** Attributes such as the ID and column widths. */
-const RE_ATTRIBUTES = /\s*\{[^{}]*\}\s*$/
+/** Attributes such as the ID and column widths. `{1, 2}` and `{n=1}` are text. */
+const RE_ATTRIBUTES = /\{:? ?(?:[#.][a-z]|[a-z][\w-]+=["'[])[^{}]*\}$/i
 
 /** Flags caption paragraphs next to a table: `: Ponds {#tbl-ponds}`, `Table: Ponds`. */
 export function markTableCaptions(blocks: RootContent[]): RootContent[] {
@@ -25,7 +25,7 @@ function toCaption(block: Paragraph): Paragraph {
   if (first?.type !== 'text' || !(RE_CAPTION_PREFIX.test(content) || RE_NUMBERED.test(content))) return block
   const children: PhrasingContent[] = [{ ...first, value: first.value.replace(RE_CAPTION_PREFIX, '') }, ...rest]
   const last = children.at(-1)!
-  if (last.type === 'text') children.splice(-1, 1, { ...last, value: last.value.replace(RE_ATTRIBUTES, '') })
+  if (last.type === 'text') children.splice(-1, 1, { ...last, value: last.value.replace(RE_ATTRIBUTES, '').trimEnd() })
   const tableId = /#(tbl[-:][\w:-]*\w)/.exec(RE_ATTRIBUTES.exec(content)?.[0] ?? '')?.[1]
   return withData({ ...block, children }, { caption: true, tableId })
 }

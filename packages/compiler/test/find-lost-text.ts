@@ -1,0 +1,59 @@
+/** Every character that CommonMark and GFM show must be in the reading view, unless a diagnostic names its line. */
+import type { ReadingPassage } from '../src/output/reading-view/create-reading-view.ts'
+import type { TextRun } from './commonmark-text.ts'
+import { buildReadingView } from '../src/build-reading-view.ts'
+import { compile } from '../src/compile.ts'
+import { getHtmlText, listShownText, toComparableText } from './commonmark-text.ts'
+
+export interface LostText extends TextRun {
+  /** The code of the diagnostic that names the line on which the loss starts. */
+  reportedAs?: string
+}
+
+function getPassageText({ titleHtml, leadHtml, bodyHtml, question = '', choices, answerHtml }: ReadingPassage): string {
+  return getHtmlText(titleHtml + leadHtml + bodyHtml) + question + choices.join('') + getHtmlText(answerHtml)
+}
+
+function getReadingText(source: string, file: string): string {
+  const { title, passages } = buildReadingView(source, { file })
+  return toComparableText(title + passages.map(getPassageText).join(''))
+}
+
+/** Looks for each run after the one before it. Returns the missing runs, with neighbours in one group. */
+function findMissingRuns(runs: TextRun[], readingText: string): TextRun[][] {
+  const groups: TextRun[][] = [[]]
+  let cursor = 0
+
+  for (const run of runs) {
+    const index = readingText.indexOf(run.text, cursor)
+    if (index < 0) {
+      groups.at(-1)!.push(run)
+    } else {
+      cursor = index + run.text.length
+      groups.push([])
+    }
+  }
+
+  return groups.filter(group => group.length > 0)
+}
+
+/**
+ * Lists the text that the reading view leaves out, changes or moves.
+ * @throws {ArticleError} if Podium refuses the article
+ */
+export function findLostText(source: string, file: string): LostText[] {
+  const readingText = getReadingText(source, file)
+  const groups = listShownText(source).flatMap(runs => findMissingRuns(runs, readingText))
+  if (groups.length === 0) return []
+
+  const { warnings, notices } = compile(source, { file })
+  const codes = new Map([...notices, ...warnings].map(({ line, code }) => [line, code]))
+
+  return groups.flatMap(group => {
+    let reportedAs: string | undefined
+    return group.map(run => {
+      reportedAs ??= codes.get(run.line)
+      return { ...run, reportedAs }
+    })
+  })
+}

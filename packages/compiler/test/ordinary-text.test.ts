@@ -1,0 +1,78 @@
+import * as fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { buildReadingView } from '../src/build-reading-view.ts'
+import { listShownText } from './commonmark-text.ts'
+import { findLostText } from './find-lost-text.ts'
+import { punctuatedArticle } from './punctuated-prose.ts'
+import { scaleRuns } from './sweep.ts'
+
+const TABLE = '| a |\n| - |\n| b |'
+/** These say that text is shown, so they explain no loss. */
+const UNRELATED_CODES = ['dialect-not-selected', 'excess-cells']
+
+function listSilentLosses(source: string): string[] {
+  return findLostText(source, 'a.md')
+    .filter(({ reportedAs }) => reportedAs === undefined || UNRELATED_CODES.includes(reportedAs))
+    .map(({ line, text }) => `${line}: ${text}`)
+}
+
+describe('the comparison with CommonMark', () => {
+  it('lists the shown text with its lines', () => {
+    const source = '---\ntitle: T\n---\n\n# A {#a}\n\n> b **c**\n> d $x^2$ \\[e\\]\n\n```js\nf[[g]]\n```\n'
+
+    expect(listShownText(source).flat()).toEqual([
+      { line: 5, text: 'A' },
+      { line: 7, text: 'bc' },
+      { line: 8, text: 'd' },
+      { line: 8, text: '[e]' },
+      { line: 11, text: 'f[[g]]' },
+    ])
+  })
+
+  it('finds lost punctuation', () => {
+    expect(listSilentLosses('---\ndialect: obsidian\n---\n\nSee [[ponds]].\n')).toEqual(['5: See[[ponds]].'])
+  })
+
+  it('tells which loss a diagnostic names', () => {
+    expect(findLostText('One.\n\n<select><option>Two</option></select>\n', 'a.md')).toEqual([
+      { line: 3, text: 'Two', reportedAs: 'html-omitted' },
+    ])
+  })
+})
+
+describe('the reading view', () => {
+  it('has every character that CommonMark and GFM show, or a diagnostic names its line', async () => {
+    await fc.assert(
+      fc.property(punctuatedArticle, source => {
+        expect(listSilentLosses(source), source).toEqual([])
+      }),
+      { numRuns: scaleRuns(60, 50) },
+    )
+  })
+
+  it.each([
+    'Start it with `#!perl -w` or `#!bash script`.',
+    `Table: The set {1, 2}\n\n${TABLE}`,
+    `${TABLE}\n\nTable 1: Results for {n=1}`,
+    '## The block {#if user}\n\nIt shows a name.',
+    '## Issues {#1 and #2}\n\nBoth are closed.',
+  ])('keeps %j as typed', source => {
+    expect(findLostText(source, 'a.md')).toEqual([])
+  })
+
+  it('keeps the number of a list item that looks like a heading', () => {
+    const { passages } = buildReadingView('Mix it well.\n\n3. Add flour\n\nSlowly\n', { file: 'a.md' })
+
+    expect(passages.map(({ titleHtml, bodyHtml }) => titleHtml + bodyHtml).join('')).toContain('3. Add flour')
+  })
+
+  it.each([
+    ['an image without alt text', '**A pond.** ![](pond.png)', '<img'],
+    ['a footnote mark', '**A pond.**[^1]\n\n[^1]: In May.', '<sup>1</sup>'],
+  ])('keeps %s after a bold opening', (_, text, expected) => {
+    const findImage = (url: string) => ({ url, width: 640, height: 400 })
+    const { passages } = buildReadingView(`# Ponds\n\n## Spring\n\n${text}`, { file: 'a.md', findImage })
+
+    expect(passages[0]!.leadHtml + passages[0]!.bodyHtml).toContain(expected)
+  })
+})

@@ -1,0 +1,69 @@
+/** Generates plain Markdown that talks about code, and so is full of the punctuation that other tools use as markup. */
+import * as fc from 'fast-check'
+
+/** Each becomes a word of its own, so that a lost piece can't be mistaken for a later one. */
+const WORD = '\u0001'
+
+/** `W` is a word. Markup that only another tool writes, such as `H~2~O` or `:tada:`, would select its dialect. */
+const CODE_TALK = String.raw`
+  W[[W]] W[[W/W]] [[W]] [[1]] [[1,2],[3,4]] W[W] [W] [W][W] [W]: [] [[ ]] [caption] [TOC] [x] [^W] [^0-9] [:alpha:] [[:digit:]]
+  {W} {W,W} {{W}} {1..9} {} {{ }} {:W} {W=1} {.W} {W:W} {#W} {%W%} {/*,/W/*/} {+W+} {-W-} {=W} {!W!} {@W} {$W}
+  ^ ^W W^2 2^W W^W^W ^W^ ^[W] ^[0-9]+ ^^ ^^W^^ ^C HEAD^ HEAD^^ HEAD^{W}
+  ~ ~W ~/W ~5 W~W ~= ~> HEAD~2
+  : :: ::: W: W:: W::W ::W :W :W: W(:x:) :W[W] :W{W} ::W{W} W:W:W :) := ::1 10:30:45
+  + ++ +++ W++ ++W ++W++ C++ += +W+ -- --W W-- -> <- => <= >= == === W==W ==W== =W= != |> <<< >>> --8<--
+  @ @W @W/W [@W] [@W;@W] @@ @@W@@ W@W @W[W] @[W] @W(W) (@W)
+  $ $W $5 $5.99 5$ $$ $? $@ $# $(W) $1,$2 US$
+  % %% %W 50% %W% %s %%W %>% <% %>
+  ! !! !!! !W W! ![W] ?> ? ?? ??? ?. W?
+  \ \\ \W \n \[W\] \[1\] \(W\) \* \_ \# \$ \{W\} C:\W
+  | || W|W |W| \| & && &W &amp; # ## #W #1 * ** W*W *W* **W** _ __ W_W __W__ _W_
+  < > <W> W<W> <<W>> ( ) (W) (1) 1) W) a. i. "W" 'W' ' " ... . , ; / // /// /W/ /* */ - --- =
+`
+  .trim()
+  .split(/\s+/)
+  .map(token => token.replaceAll('W', WORD))
+
+const word = fc.constant(WORD)
+const punctuation = fc.constantFrom(...CODE_TALK)
+const token = fc.oneof(
+  { weight: 6, arbitrary: word },
+  { weight: 8, arbitrary: punctuation },
+  punctuation.map(text => `\`${text}\``),
+)
+
+const line = fc
+  .tuple(fc.array(token, { minLength: 1, maxLength: 7 }), fc.constantFrom('', '.', ':'))
+  .map(([tokens, end]) => tokens.join(' ') + end)
+
+function joinLines(item: fc.Arbitrary<string>, separator = '\n'): fc.Arbitrary<string> {
+  return fc.array(item, { minLength: 1, maxLength: 3 }).map(items => items.join(separator))
+}
+
+function prefixLines(...prefixes: string[]): fc.Arbitrary<string> {
+  return fc.constantFrom(...prefixes).chain(prefix => joinLines(line.map(text => prefix + text)))
+}
+
+const row = fc.tuple(line, line).map(cells => `| ${cells.join(' | ')} |`)
+
+const block = fc.oneof(
+  { weight: 4, arbitrary: joinLines(line) },
+  fc.tuple(fc.constantFrom('#', '##', '###'), line).map(parts => parts.join(' ')),
+  prefixLines('- ', '1. '),
+  prefixLines('> ', '> - '),
+  prefixLines('    '),
+  joinLines(line).map(code => `\`\`\`\n${code}\n\`\`\``),
+  fc.tuple(row, joinLines(row)).map(([head, body]) => `${head}\n| --- | --- |\n${body}`),
+)
+
+/** Counts in letters, because markup often takes names but not digits. */
+function formatWord(count: number): string {
+  return `w${String(count).replace(/\d/g, digit => 'abcdefghij'[Number(digit)]!)}w`
+}
+
+export const punctuatedArticle: fc.Arbitrary<string> = fc
+  .tuple(fc.constantFrom('', '# Title\n\n## Part\n\n'), fc.array(block, { minLength: 1, maxLength: 6 }))
+  .map(([opening, blocks]) => {
+    let count = 0
+    return `${opening}${blocks.join('\n\n')}\n`.replaceAll(WORD, () => formatWord(count++))
+  })

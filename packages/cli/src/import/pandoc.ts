@@ -8,6 +8,8 @@ import { MAX_UNPACKED_BYTES, unpack } from '#formats/documents'
 import {
   adaptPandocMarkdown,
   convertEmbeddedPdfs,
+  convertFrames,
+  isBeamer,
   markAsCovered,
   prepareLatex,
   prepareOpenDocument,
@@ -24,9 +26,10 @@ export interface PandocResult extends ImportResult {
 
 const TIMEOUT_SECONDS = 60
 const MARKDOWN = 'commonmark+pipe_tables+footnotes+strikeout+tex_math_dollars+fancy_lists+yaml_metadata_block'
+const MARKDOWN_OPTIONS = [`--to=${MARKDOWN}`, '--standalone', '--wrap=none', '--shift-heading-level-by=1']
 /** LaTeX commands that only set up the page. */
 const RE_LAYOUT_COMMAND =
-  /^\\(?:documentclass|use\w+|set\w+|[vh]space|\w*pagestyle|label|geometry|hypersetup|begin|end|bibliographystyle)\b|^[^{]*$/
+  /^\\(?:documentclass|use\w+|set\w+|[vh]space|\w*pagestyle|label|geometry|hypersetup|begin|end|bibliographystyle|color|inst|mode|AtBegin\w+|\w*beamertemplate|definecolor)\b|^[^{]*$/
 /** In its sandbox, Debian's pandoc can't read the translations of terms such as "Abstract" either. */
 const RE_TRANSLATION_WARNING = /Could not load translations|has no translation defined/
 const RE_MISSING_INCLUDE = /Could not load include file (.+?) at /
@@ -73,6 +76,13 @@ async function convertToWord(file: string, input: Uint8Array, format: string, wa
   return { output: word.output, log: log + word.log }
 }
 
+async function convertBeamer(file: string, source: string) {
+  const { output, log } = await runSandboxed(file, strToU8(source), ['--from=latex', '--to=json'])
+  const slides = convertFrames(strFromU8(output), source)
+  const markdown = await runSandboxed(file, strToU8(slides), ['--from=json', ...MARKDOWN_OPTIONS])
+  return { output: markdown.output, log: log + markdown.log }
+}
+
 function readMessages(log: string): string[] {
   const warnings = [...log.matchAll(/^\[WARNING\] (.*)/gm)]
     .map(([, message]) => `pandoc: ${message}`)
@@ -99,11 +109,13 @@ export async function convertWithPandoc({ path, bytes }: ImportedFile, location 
   const format = extname(path).slice(1).toLowerCase()
   if (format === 'rst' || format === 'tex') {
     const { text, encoding } = decodeText(bytes, path)
-    const args = [`--from=${format === 'tex' ? 'latex' : 'rst'}`, `--to=${MARKDOWN}`, '--standalone', '--wrap=none']
     const removed = new Set<ImportWarningType>()
     const latex = format === 'tex' ? expandLatexIncludes(text, location) : undefined
     const source = latex ? prepareLatex(latex.source, removed) : text
-    const { output, log } = await runSandboxed(path, strToU8(source), [...args, '--shift-heading-level-by=1'])
+    const { output, log } =
+      latex && isBeamer(latex.source)
+        ? await convertBeamer(path, source)
+        : await runSandboxed(path, strToU8(source), [`--from=${latex ? 'latex' : 'rst'}`, ...MARKDOWN_OPTIONS])
     const guess = encoding === 'windows-1252' ? ['the file was read as Windows-1252: check its accents'] : []
     const markdown = adaptPandocMarkdown(strFromU8(output))
     return {

@@ -56,6 +56,8 @@ export function adaptPandocMarkdown(markdown: string): string {
   const fields = {
     description: readLine('subtitle'),
     author: readLine('author'),
+    institute: readLine('institute'),
+    density: readLine('density'),
     date: readLine('date'),
     lang: readLine('lang'),
     published: /^(?:true|yes)$/i.test(read('draft')) || /^(?:false|no)$/i.test(read('published')) ? 'false' : '',

@@ -1,12 +1,13 @@
 /** Removes what LaTeX wouldn't print but pandoc would: solutions, excluded environments, hidden frames and white text. */
 import type { WarningSink } from './types.ts'
+import { resolveOverlays } from './beamer/resolve-overlays.ts'
+import { isBeamer, rewriteFrames } from './beamer/rewrite-frames.ts'
+import { editLatex } from './edit-latex.ts'
 import { moveGraphicsOptions } from './latex-graphics.ts'
 import { maskInertText } from './mask-latex.ts'
 
 const RE_SOLUTION_NAME = /^(?:solutions?(?:or\w+|box)?|soln?|answers?|corrig[eé]|correction|reponse|loesung)\*?$/i
 const RE_EXCLUSION = /\\(?:exclude(?:comment|version)|NewEnviron(?=\{\w+\}\s*\{\s*\}))\{([^{}]+)\}/g
-/** Beamer's frames that are on no slide. */
-const RE_NO_SLIDE = /^(?:\[[^\]]*\])?<(?:(?:presentation|beamer|all):)?0[|>]/
 /** TeX's conditionals end with `\fi`. These commands only look like one. */
 const RE_NOT_CONDITIONAL = /^\\if(?:f|thenelse|toggle|bool|boolexpr|def|undef|strequal|strempty|blank|language)$/
 /** A definition, with its indented lines, that tests a switch or discards its content. */
@@ -34,10 +35,7 @@ function findHiddenEnvironments(code: string, printsAnswers: boolean): Range[] {
       ranges.push([open.start, open.depth === 0 ? end : index])
       open = undefined
     }
-    const isHidden =
-      excluded.has(name) ||
-      (RE_SOLUTION_NAME.test(name) && !printsAnswers && !printed.has(name)) ||
-      (name === 'frame' && RE_NO_SLIDE.test(code.slice(end, end + 100)))
+    const isHidden = excluded.has(name) || (RE_SOLUTION_NAME.test(name) && !printsAnswers && !printed.has(name))
     if (!open && side === 'begin' && isHidden) open = { name, start: index, depth: 1 }
   }
   return open ? [...ranges, [open.start, code.length]] : ranges
@@ -80,7 +78,8 @@ function findWhiteText(code: string): Range[] {
 
 /** Line numbers are preserved. */
 export function prepareLatex(written: string, warnings: WarningSink): string {
-  const source = moveGraphicsOptions(written).replace(RE_MARKER_COMMENT, '\\par\\% $1\\par')
+  const flattened = isBeamer(written) ? resolveOverlays(written, warnings) : written
+  const source = moveGraphicsOptions(flattened).replace(RE_MARKER_COMMENT, '\\par\\% $1\\par')
   const code = maskInertText(source)
   const printsAnswers =
     /\\printanswers(?:true)?\b|\\documentclass\s*\[[^\]]*\banswers\b/.test(code) && !/\\noprintanswers\b/.test(code)
@@ -88,15 +87,12 @@ export function prepareLatex(written: string, warnings: WarningSink): string {
     ...findHiddenEnvironments(code, printsAnswers),
     ...findFalseBranches(code, printsAnswers),
     ...findWhiteText(code),
-  ].sort(([a], [b]) => a - b)
+  ]
   if (ranges.length > 0) warnings.add('hidden-text')
-  let result = ''
-  let from = 0
-  for (const [start, end] of ranges) {
-    if (end <= from) continue
-    result +=
-      source.slice(from, start) + source.slice(Math.max(from, start), end).replaceAll(/.+/g, '').replaceAll('\n', '%\n')
-    from = end
-  }
-  return result + source.slice(from)
+
+  const visible = editLatex(
+    source,
+    ranges.map(([start, end]) => ({ start, end })),
+  )
+  return isBeamer(written) ? rewriteFrames(visible) : visible
 }

@@ -1,48 +1,64 @@
-/** Captions and cross-references of Quarto and pandoc-crossref: `![Caption](a.png){#fig-a}` and `@fig-a`. */
+/** Captions and cross-references of Quarto and pandoc-crossref: `![Caption](a.png){#fig-a}` and `@fig-a`. Theorems too. */
 import type { Nodes, Paragraph, PhrasingContent, Root } from 'mdast'
 import type { Article } from '../model/article.ts'
+import type { LabelKey } from '../model/generated-labels.ts'
 import type { NormalizeContext } from './article-transform.ts'
 import { isCaption, isImageBlock } from '../model/blocks.ts'
 import { formatLabel } from '../model/generated-labels.ts'
 import { createText } from '../model/nodes.ts'
 import { FIGURE_ID, FIGURE_REFERENCE, ID_END } from '../model/sentinel-characters.ts'
+import { findTheoremKind } from '../model/theorem-kinds.ts'
 import { isParent, rewriteTree } from '../model/tree.ts'
 import { humanizeId } from '../parse/dialects/cross-references.ts'
+import { labelTheorems } from './label-theorems.ts'
 import { findPublicNodes } from './public-content.ts'
 
 const RE_ID = new RegExp(`${FIGURE_ID}([^${ID_END}]*)${ID_END}`, 'g')
 const RE_REFERENCE = new RegExp(`${FIGURE_REFERENCE}([^${ID_END}]*)${ID_END}`, 'g')
+const RE_NUMBER_ONLY = /^-/
 /** In these files, an image's alt text is its caption. */
 const RE_PANDOC_FILE = /\.(?:qmd|rmd)$/i
 
-type FigureNumbers = Map<string, { word: string; number: number }>
+interface FigureNumbers {
+  byId: Map<string, number>
+  language: string
+}
 
 /** Returns the ID of a table's caption, or of an image that is alone in its paragraph. */
 function getFigureId(node: Paragraph): string | undefined {
   return isImageBlock(node) ? [...(node.children[0].alt ?? '').matchAll(RE_ID)][0]?.[1] : node.data?.tableId
 }
 
+function getKind(id: string): LabelKey {
+  return findTheoremKind(id) ?? (id.startsWith('fig') ? 'figure' : 'table')
+}
+
 /** Numbers figures and tables separately, if the text refers to any of their kind. */
-function assignNumbers(tree: Nodes, language: string): FigureNumbers {
+function assignNumbers(tree: Nodes): Map<string, number> {
   const ids = [...new Set(findPublicNodes(tree, 'paragraph').flatMap(node => getFigureId(node) ?? []))]
   if (ids.length === 0) return new Map()
 
   const texts = findPublicNodes(tree, 'text')
   const referenced = new Set(texts.flatMap(({ value }) => Array.from(value.matchAll(RE_REFERENCE), ([, id]) => id)))
 
-  const numbers: FigureNumbers = new Map()
+  const numbers = new Map<string, number>()
   for (const kind of ['figure', 'table'] as const) {
-    const own = ids.filter(id => id.startsWith('fig') === (kind === 'figure'))
-    const word = formatLabel(kind, language)
-    if (own.some(id => referenced.has(id))) own.forEach((id, index) => numbers.set(id, { word, number: index + 1 }))
+    const own = ids.filter(id => getKind(id) === kind)
+    if (own.some(id => referenced.has(id))) own.forEach((id, index) => numbers.set(id, index + 1))
   }
   return numbers
 }
 
-function formatReference(id: string, numbers: FigureNumbers, before = ''): string {
-  const { word, number } = numbers.get(id) ?? {}
-  if (!word) return humanizeId(id)
-  return before.trimEnd().toLowerCase().endsWith(word.toLowerCase()) ? String(number) : `${word}\u00A0${number}`
+/** A hyphen before the ID asks for the number alone. */
+function formatReference(reference: string, { byId, language }: FigureNumbers, before = ''): string {
+  const id = reference.replace(RE_NUMBER_ONLY, '')
+  if (!byId.has(id) && !findTheoremKind(id)) return humanizeId(id)
+
+  const word = formatLabel(getKind(id), language)
+  // A theorem that is hidden, or in another file, has no number.
+  const number = byId.get(id) ?? `(${humanizeId(id)})`
+  const hasWord = id !== reference || before.trimEnd().toLowerCase().endsWith(word.toLowerCase())
+  return hasWord ? String(number) : `${word}\u00A0${number}`
 }
 
 function resolveString(text: string, numbers: FigureNumbers): string {
@@ -58,7 +74,11 @@ function resolveLeaf(node: Nodes, numbers: FigureNumbers): Nodes | Nodes[] | und
     return parts.map((part, index) =>
       index % 2 === 0
         ? { ...node, value: part }
-        : { ...node, value: formatReference(part, numbers, parts[index - 1]), data: { figureId: part } },
+        : {
+            ...node,
+            value: formatReference(part, numbers, parts[index - 1]),
+            data: { figureId: part.replace(RE_NUMBER_ONLY, '') },
+          },
     )
   }
 
@@ -67,7 +87,7 @@ function resolveLeaf(node: Nodes, numbers: FigureNumbers): Nodes | Nodes[] | und
 }
 
 function createLabel(id: string, numbers: FigureNumbers, separator: string): PhrasingContent[] {
-  if (!numbers.has(id)) return []
+  if (!numbers.byId.has(id)) return []
   return [{ ...createText(formatReference(id, numbers) + separator), data: { isFigureLabel: true } }]
 }
 
@@ -78,7 +98,7 @@ function addCaption(block: Paragraph, next: Nodes | undefined, numbers: FigureNu
 
   const alt = resolveString(block.children[0].alt ?? '', numbers)
   const children = alt ? [...createLabel(id, numbers, '. '), createText(alt)] : createLabel(id, numbers, '')
-  const hasOwnCaption = next?.type === 'paragraph' && !isImageBlock(next) && isCaption(next) && !numbers.has(id)
+  const hasOwnCaption = next?.type === 'paragraph' && !isImageBlock(next) && isCaption(next) && !numbers.byId.has(id)
   if (children.length === 0 || hasOwnCaption) return [block]
 
   return [block, { ...block, children, data: { ...block.data, caption: true, isFigureLabel: true } }]
@@ -87,7 +107,8 @@ function addCaption(block: Paragraph, next: Nodes | undefined, numbers: FigureNu
 /** Adds the captions and resolves the references. One to an unknown figure becomes the words of its ID. */
 export function numberFigures(article: Article, { language }: NormalizeContext): Article {
   const hasAltCaptions = RE_PANDOC_FILE.test(article.file)
-  const numbers = assignNumbers(article.tree, language)
+  const theorems = labelTheorems(article.tree, language)
+  const numbers = { byId: new Map([...assignNumbers(article.tree), ...theorems.numbers]), language }
 
   const isFigure = (node: Nodes): node is Paragraph =>
     node.type === 'paragraph' && (getFigureId(node) !== undefined || (hasAltCaptions && isImageBlock(node)))
@@ -112,7 +133,7 @@ export function numberFigures(article: Article, { language }: NormalizeContext):
   }
 
   const speakerNotes = resolve({ type: 'root', children: article.speakerNotes }).children
-  return { ...article, tree: resolve(article.tree), speakerNotes }
+  return { ...article, tree: resolve(theorems.tree), speakerNotes }
 }
 
 function removeLabel(node: Nodes): Nodes | Nodes[] | undefined {

@@ -4,6 +4,7 @@ import type { BodyContext, TreeContext } from '../context.ts'
 import type { CodeLineTest } from '../scanner/find-code.ts'
 import type { InlineMatch, InlineRule } from './dialect.ts'
 import GithubSlugger from 'github-slugger'
+import { RE_THEOREM_ID } from '../../model/theorem-kinds.ts'
 import { applyEdits } from '../../text/apply-edits.ts'
 import { createLineLookup } from '../../text/line-lookup.ts'
 import { createFormulaLineTest } from '../markdown/extract-formulas.ts'
@@ -97,7 +98,7 @@ function demoteHeading(line: string, below: string[], configuredIds: ReadonlySet
     .slice(0, end < 0 ? undefined : end)
     .some(next => /<!--[ \t]*slide:(?![ \t]*(?:key|this)\b)/.test(next))
   if (!title || hasDirective || /\{ ?#[^{}]*\}$/.test(title)) return line
-  const id = new GithubSlugger().slug(title.replace(/[*_`]/g, ''))
+  const id = new GithubSlugger().slug(title.replace(RE_THEOREM_ID, '').replace(/[*_`]/g, ''))
   return configuredIds.has(id)
     ? line
     : `${prefix}${formatTitleLine(title, below[0]).replace(/\\?$/, `<a id="${id}"></a>$&`)}`

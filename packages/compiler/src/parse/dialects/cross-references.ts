@@ -1,8 +1,9 @@
 import type { Dialect, InlineRule } from './dialect.ts'
 import { FORMULA_END, FORMULA_LINE, FORMULA_START } from '../../model/sentinel-characters.ts'
+import { THEOREM_PREFIXES } from '../../model/theorem-kinds.ts'
 
 /** Cross-reference prefixes of Quarto and pandoc-crossref: `fig-map`, `sec:intro`. */
-const KINDS = 'fig|tbl|tab|sec|eq|lst|thm|lem|def|exm|exr|prp|cor'
+const KINDS = `fig|tbl|tab|sec|eq|lst|${THEOREM_PREFIXES}`
 export const RE_CROSS_REFERENCE: RegExp = new RegExp(`^(?:${KINDS})[-:]`)
 
 /** `{#eq-area}` after a formula, and MyST's `(area)` after a display formula. A number there is the author's text. */

@@ -40,6 +40,7 @@ import { siteGenerators } from './site-generators.ts'
 import { siteTemplates } from './site-templates.ts'
 import { slidev } from './slidev.ts'
 import { tableOfContents } from './table-of-contents.ts'
+import { theorems } from './theorems.ts'
 
 /**
  * The dialects, and the syntax that applies to every file. The first rule that matches wins, so syntax unique to one
@@ -68,6 +69,7 @@ export const syntaxes: readonly Syntax[] = [
   vuepress,
   docsify,
   latex,
+  theorems,
   kramdown,
   mathFences,
   pandoc,

@@ -27,6 +27,7 @@ export interface ExtractedFormulas {
 
 interface Delimiter {
   opens: RegExp
+  /** May capture another opening delimiter instead, which shows that the first is text. */
   closes: RegExp
   /** With `alone`, it depends on whether the formula has its lines to itself. */
   display: 'never' | 'always' | 'alone'
@@ -50,7 +51,7 @@ const DELIMITERS: Delimiter[] = [
   // Notebooks put single dollars around an environment.
   {
     opens: /\$(?=\s{0,20}\\begin\{)/y,
-    closes: /\$(?<=\\end\{[\w*]{1,20}\}\s{0,20}\$)/,
+    closes: /\$(?<=\\end\{[\w*]{1,20}\}\s{0,20}\$)|(\$\s{0,20}\\begin)/,
     display: 'never',
     isLong: true,
     isFormula: isEnvironment,
@@ -58,10 +59,10 @@ const DELIMITERS: Delimiter[] = [
   { opens: /\$`/y, closes: /`\$/, display: 'never' },
   { opens: /\$(?=[^\s$])/y, closes: /\$(?<=(?:^|[^\\])(?:\\\\)*\$)/, display: 'never', isFormula: isDollarFormula },
   { opens: /\$(?=[ \t]\S)/y, closes: /[ \t]\$(?![\p{L}\p{N}$])/u, display: 'never', isFormula: isSpacedDollarFormula },
-  { opens: /\\\\\[/y, closes: /\\\\\]/, display: 'always', isFormula: isMarkedFormula },
+  { opens: /\\\\\[/y, closes: /\\\\\]|(\\\\\[)(?![\d.-])/, display: 'always', isFormula: isMarkedFormula },
   // A bracket alone on its line is never a Markdown escape.
   { opens: /\\\[(?=[ \t]*\n)/y, closes: /\n[ \t>]*\\\](?=[ \t.,;]*(?:\n|$))/, display: 'always' },
-  { opens: /\\\[/y, closes: /(?<!\\)\\\]/, display: 'always', isFormula: isBracketFormula },
+  { opens: /\\\[/y, closes: /(?<!\\)\\(?:\]|(\[))/, display: 'always', isFormula: isBracketFormula },
   { opens: /\\\\\(/y, closes: /\\\\\)/, display: 'never', isFormula: isMarkedFormula },
   { opens: /\\\(/y, closes: /(?<!\\)\\\)/, display: 'never', isFormula: isParenthesesFormula },
   ...ENVIRONMENTS.map((name): Delimiter => ({
@@ -161,7 +162,7 @@ function readDelimited(
   const start = opens.lastIndex
   const isInline = display === 'never' && !isLong
   const closing = closes.exec(text.slice(start, start + (isInline ? MAX_INLINE : MAX_DISPLAY)))
-  if (!closing) return undefined
+  if (!closing || closing[1]) return undefined
 
   const tex = text.slice(start, start + closing.index)
   if (tex.trim() === '' || (isInline && RE_PARAGRAPH_BREAK.test(tex)) || spansText(tex)) return undefined

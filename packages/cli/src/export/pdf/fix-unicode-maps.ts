@@ -47,7 +47,7 @@ function isRestored(text: string): boolean {
 /** Whether a glyph is also drawn for the character in the font's map, as for the letter ʼ in Ukrainian. */
 function hasPlainUse(code: string, { plainRuns }: FontUsage): boolean {
   const pattern = new RegExp(`^(?:.{${code.length}})*?${code}`)
-  return plainRuns.values().some(run => pattern.test(run))
+  return [...plainRuns].some(run => pattern.test(run))
 }
 
 /**

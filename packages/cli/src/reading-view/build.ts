@@ -55,7 +55,7 @@ export interface PreparedReading {
 
 /** Messages that the client script formats, so their placeholders are kept. */
 const CLIENT_MESSAGE_KEYS =
-  'contents close answer check right wrong right-choice run position large begin continue reopen solved lessons prev next'.split(
+  'contents close answer check right wrong right-choice run position large begin continue reopen solved lessons prev next copy copied'.split(
     ' ',
   )
 

@@ -1,7 +1,7 @@
 import type { ShikiTransformer } from 'shiki'
 import type { CodeDecorations } from '#compiler'
 import { bundledLanguages, createOnigurumaEngine } from 'shiki'
-import { createHighlighter, findContinuedLines } from '#client/highlight'
+import { createHighlighter, encodeCommands, findContinuedLines } from '#client/highlight'
 import { DIFF_FLAG, RE_LONG_PROMPT } from '#compiler/typography'
 
 /** Shell sessions are rendered separately, to distinguish commands from output. */
@@ -45,15 +45,16 @@ function wrapOptions(text: string) {
 /** Lines that start with a prompt are commands. The styles add `$ ` to those that aren't `continued`. */
 function renderSession(code: string): string {
   const lines = compactTables(code.split('\n'))
-  const continued = findContinuedLines(lines)
+  const continued = findContinuedLines(code)
 
   const rendered = lines.map((line, index) => {
-    if (line.startsWith('$ ')) return `<b>${wrapOptions(line.slice(2))}</b>`
+    if (line.startsWith('$ ') && !continued.has(index)) return `<b>${wrapOptions(line.slice(2))}</b>`
 
     const isCommand = continued.has(index) || RE_LONG_PROMPT.test(line)
     return isCommand ? `<b class="continued">${wrapOptions(line)}</b>` : `<span>${escapeText(line)}</span>`
   })
-  return `<pre class="session" tabindex="0"><code>${rendered.join('\n')}</code></pre>`
+  const commands = encodeCommands(code, 'console') ?? ''
+  return `<pre class="session" tabindex="0" data-commands="${commands}"><code>${rendered.join('\n')}</code></pre>`
 }
 
 /** Code with line drawings must not wrap. */

@@ -12,7 +12,7 @@ it.each([
   ['$ a \\\n> b \\\n> c', [1, 2]],
   ['> dir C:\\Users\\\nout', []],
 ])('finds the continued lines of %j', (code, expected) => {
-  expect([...findContinuedLines(code.split('\n'))]).toEqual(expected)
+  expect([...findContinuedLines(code)]).toEqual(expected)
 })
 
 it('shows a continued line as part of its command in the reading view', async () => {

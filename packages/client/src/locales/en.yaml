@@ -907,6 +907,8 @@ reading:
   restart: Play from the start
   task: 'Exercise: {title}'
   begin: Start
+  copy: Copy the code
+  copied: Copied
   continue: Continue
   reopen: Open again
   solved: Solved
@@ -1084,6 +1086,8 @@ slidev:
   info: Show info
   more-options: More Options
   go-to: Goto...
+  copy: Copy the code
+  copied: Code copied
 interactive:
   starting: The cluster is starting…
   take: Control the cluster in interactive mode (t)

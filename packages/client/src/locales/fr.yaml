@@ -898,6 +898,8 @@ reading:
   try: Essayer
   task: 'Exercice : {title}'
   begin: Commencer
+  copy: Copier le code
+  copied: Copié
   continue: Continuer
   reopen: Rouvrir
   solved: Résolu
@@ -1071,6 +1073,8 @@ slidev:
   info: À propos
   more-options: Autres options
   go-to: Aller à…
+  copy: Copier le code
+  copied: Code copié
 loading:
   cluster: Le cluster démarre…
 interactive:

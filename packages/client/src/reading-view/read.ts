@@ -39,6 +39,9 @@ waitForPlayer()
     () => document.documentElement.classList.remove('js'),
   )
 
+if (document.querySelector('pre'))
+  void import('./copy-buttons.ts').then(({ setupCopyButtons }) => setupCopyButtons(words))
+
 if (document.querySelector('video[data-autoplay]'))
   void import('./autoplay-videos.ts').then(({ setupAutoplay }) => setupAutoplay())
 

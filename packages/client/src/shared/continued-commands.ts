@@ -1,23 +1,20 @@
 import type { ShikiTransformer, ShikiTransformerContextCommon, ThemedToken } from 'shiki'
-import { RE_LONG_PROMPT } from '#compiler/typography'
+import { extractCommands, listSessionCommands } from '#compiler/sessions'
+import { DIFF_FLAG, RE_LONG_PROMPT } from '#compiler/typography'
 
-/** A prompt, after an optional `(venv)` and `user@host:~` or `[user@host ~]`. */
-const RE_PROMPT = /^(?:\(\S+\) )?(?:\[[^\]]*\] ?|[\w.-]+[:@]\S* ?|\w*sh[\d.-]*)?[#$%>❯➜] /
-/** An escaped backslash, or a Windows path. */
-const RE_LITERAL_BACKSLASHES = /\\\\| (?:[a-z]:|\.{1,2}(?=\\\w))\\\S*/gi
-/** In a session with `$` prompts, these start a comment or a quotation in the output. */
-const RE_AMBIGUOUS_PROMPT = /^[#%>] /
+/** The continued lines of each block that is being highlighted. */
+const continuedByBlock = new WeakMap<object, Set<number>>()
 
-/** Returns the 0-based lines of a shell session that continue a command after a backslash. */
-export function findContinuedLines(lines: readonly string[]): Set<number> {
-  const continued = new Set<number>()
+/** Returns the 0-based lines of a shell session that continue a command. */
+export function findContinuedLines(code: string): Set<number> {
+  const commands = listSessionCommands(code, 'console')
+  return new Set(commands.flatMap(({ line, lines }) => lines.slice(1).map((_, index) => line + index + 1)))
+}
 
-  for (const [index, line] of lines.entries()) {
-    const isOutput = lines[0]!.startsWith('$ ') && RE_AMBIGUOUS_PROMPT.test(line)
-    const isCommand = continued.has(index) || RE_LONG_PROMPT.test(line) || (RE_PROMPT.test(line) && !isOutput)
-    if (isCommand && line.replace(RE_LITERAL_BACKSLASHES, '').trimEnd().endsWith('\\')) continued.add(index + 1)
-  }
-  return continued
+/** Returns a session's `data-commands`, for its Copy button. It is encoded, so that no later step takes it for markup. */
+export function encodeCommands(code: string, language: string): string | undefined {
+  const commands = extractCommands(code, language)
+  return commands && encodeURIComponent(commands.toWellFormed())
 }
 
 function isSession({ options }: ShikiTransformerContextCommon): boolean {
@@ -43,13 +40,21 @@ function highlightCommand(line: ThemedToken[], context: ShikiTransformerContextC
 export const continuedCommandsTransformer: ShikiTransformer = {
   name: 'podium:continued-commands',
   tokens(lines) {
-    return isSession(this) ? lines.map(line => highlightCommand(line, this)) : lines
+    if (!isSession(this)) return lines
+
+    continuedByBlock.set(this.meta, findContinuedLines(this.source))
+    return lines.map(line => highlightCommand(line, this))
+  },
+  pre(node) {
+    // A diff's commands would include the removed ones.
+    if (this.options.meta?.__raw?.includes(DIFF_FLAG)) return
+
+    const commands = encodeCommands(this.source, this.options.lang)
+    if (commands) node.properties['data-commands'] = commands
   },
   span(node, lineNumber) {
-    if (!isSession(this)) return
-
     const { style } = node.properties
-    if (typeof style === 'string' && findContinuedLines(this.source.split('\n', lineNumber)).has(lineNumber - 1))
+    if (typeof style === 'string' && continuedByBlock.get(this.meta)?.has(lineNumber - 1))
       node.properties.style = style.replaceAll('--panel-soft', '--panel-ink')
   },
 }

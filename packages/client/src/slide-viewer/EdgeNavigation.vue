@@ -50,7 +50,8 @@ onUnmounted(() => unmountController.abort())
   left: 0;
   display: grid;
   place-items: center;
-  width: min(44px, 4.4vw);
+  /* No wider than the slide's margin, also beside the article. */
+  width: min(44px, (100vw - var(--article-width, 0px)) * 0.044);
   height: 96px;
   padding: 0;
   border: 0;

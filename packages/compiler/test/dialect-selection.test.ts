@@ -4,8 +4,13 @@ import { compile } from '../src/compile.ts'
 import { toPlainText } from '../src/model/nodes.ts'
 import { BLOCK_MARKERS, createArticle, fill, INLINE_MARKERS } from './private-content.ts'
 
-function read(body, { file = 'a.md', frontmatter = '', projectFiles = [], files = {} } = {}) {
-  const findText = Object.assign(path => files[path], { hasProjectFile: name => projectFiles.includes(name) })
+function read(
+  body: string,
+  { file = 'a.md', frontmatter = '', projectFiles = [''], files = {} as Record<string, string> } = {},
+) {
+  const findText = Object.assign((path: string) => files[path], {
+    hasProjectFile: (name: string) => projectFiles.includes(name),
+  })
   const deck = compile(`---\nlang: en\n${frontmatter}\n---\n\n# Ponds\n\n## Frogs\n\n${body}\n`, { file, findText })
 
   return {
@@ -42,6 +47,7 @@ describe('a plain file', () => {
     'The pattern ^[a-z]+ matches a word.',
     '. . .',
     '{#name}',
+    'Use \\cite{key} and \\ref{label} in LaTeX.',
     '/// starts a doc comment',
   ])('keeps %s', text => {
     expect(read(text)).toMatchObject({ text, names: [], warnings: [] })
@@ -49,6 +55,10 @@ describe('a plain file', () => {
 
   it.each(['The set { 1, 2, 3 }', 'The case {n=1}', 'Fix [#123]'])('keeps the heading %s', heading => {
     expect(read(`Text.\n\n## ${heading}\n\nText.`).text).toContain(heading)
+  })
+
+  it.each(['Details', 'Pressure limits', 'Expanding macros'])('keeps the summary %s', summary => {
+    expect(read(`<details>\n<summary>${summary}</summary>\n\nIt is wet.\n\n</details>`).text).toContain(summary)
   })
 
   it('keeps braces after a link, unless they are attributes', () => {

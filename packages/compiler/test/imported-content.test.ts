@@ -118,18 +118,17 @@ describe('the authors on the cover', () => {
 
 describe('a Pandoc pause', () => {
   it('is removed, and the following content stays on the slide', () => {
-    expect(
-      buildReadingView('## Tides\n\nThe moon pulls.\n\n. . .\n\nThe far side rises.', { file: 'a.md' } as never)
-        .passages[0]!.bodyHtml,
-    ).toBe('<p>The moon pulls.</p>\n<p>The far side rises.</p>')
-    expect(
-      compile('## Tides\n\nThe moon pulls.\n\n. . .\n\nThe far side rises.', { file: 'a.md' }).slides[1]!.body.map(
-        block => toPlainText(block),
-      ),
-    ).toEqual(['The moon pulls.', 'The far side rises.'])
-    const listed = getSectionMarkdown(
-      'The moon pulls.\n\n. . .\n\nThe far side rises.\n\n- twice a day\n- later each day',
+    const source = '---\ndialect: pandoc\n---\n\n## Tides\n\nThe moon pulls.\n\n. . .\n\nThe far side rises.'
+
+    expect(buildReadingView(source, { file: 'a.md' } as never).passages[0]!.bodyHtml).toBe(
+      '<p>The moon pulls.</p>\n<p>The far side rises.</p>',
     )
-    expect(listed).toContain('# A\n\nThe moon pulls.\n\nThe far side rises.\n\n- twice a day')
+    expect(compile(source, { file: 'a.md' }).slides[1]!.body.map(block => toPlainText(block))).toEqual([
+      'The moon pulls.',
+      'The far side rises.',
+    ])
+    expect(compile(`${source}\n\n- twice a day\n- later each day`, { file: 'a.md' }).text).toContain(
+      '# Tides\n\nThe moon pulls.\n\nThe far side rises.\n\n- twice a day',
+    )
   })
 })

@@ -37,7 +37,7 @@ describe('inline syntax', () => {
   })
 
   it('can be nested, and works in footnotes', () => {
-    expect(getSectionText('It is ==the [[Pond]] here==.^[See [[Heron]] and ==owls==.]')).toBe(
+    expect(getSectionText('It is ==the [[Ponds|Pond]] here==.^[See [[Heron]] and ==owls==.]')).toBe(
       'It is the Pond here. / [1] See Heron and owls.',
     )
   })

@@ -72,8 +72,8 @@ export const crossReferences: Dialect = {
     markup: [
       new RegExp(String.raw`\{#(?:${KINDS})[-:]\w`),
       /\$\$[ \t]*(?:\{#|\([a-z_][\w:-]{2,}\)[ \t]*$)/im,
-      RE_TEX_REFERENCE,
-      RE_TEX_CITATION,
+      // A sentence about LaTeX has a plain word between the braces.
+      /\\@ref\(|~\\(?:cite|ref)|\\(?:cite[a-z]*|[a-zC]*ref)\*?(?:\[|\{[a-zA-Z]*[\d:_,-])/,
       RE_CITATION,
     ],
   },

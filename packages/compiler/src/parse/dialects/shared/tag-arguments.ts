@@ -102,7 +102,7 @@ export function getTagTitle({ named, positional }: TagArguments): string | undef
 
 /** Prompts such as "Click to expand". On a slide the content is always expanded. */
 const RE_CLICK =
-  /^\s*(?:click|tap|press|cliquez|klick|haz clic|expand|show (?:more|details)|see more|(?:show|reveal|see|view) (?:the )?(?:solution|answer)s?\s*$|details\s*$|点击)/i
+  /^\s*(?:(?:click|tap|press) (?:here|me|to|for)\b|cliquez|klicken?\b|haz clic|点击|(?:click|expand|(?:show|see) (?:more|details)|(?:show|reveal|see|view) (?:the )?(?:solution|answer)s?)\W*$)/i
 
 export function isExpandPrompt(title: string): boolean {
   return RE_CLICK.test(title)

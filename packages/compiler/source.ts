@@ -11,6 +11,7 @@ export { findSlideRanges, listPublicLines } from './src/output/source-map/slide-
 export type { SourcePassage, SourceRange } from './src/output/source-map/source-passages.ts'
 export { findSourcePassages } from './src/output/source-map/source-passages.ts'
 export { RE_EMBEDDED_IMAGE } from './src/parse/embedded-images.ts'
+export { parseDate } from './src/parse/frontmatter/dates.ts'
 export { extractFormulas } from './src/parse/markdown/extract-formulas.ts'
 export { parseCached } from './src/parse/markdown/parse.ts'
 export { findRangeMarkers } from './src/parse/privacy/range-markers.ts'

@@ -37,11 +37,12 @@ describe.skipIf(!hasPandoc)('beamer (needs pandoc)', () => {
       \begin{frame}{\small \begin{itemize}\item They croak.\end{itemize}}\end{frame}
       \begin{frame}\begin{block}{Winter} They sleep. \end{block}\end{frame}
       \slide{Summer}{They hunt.}`,
-      tex`\documentclass{course}\institute[PS]{Pond School}
+      tex`\documentclass{course}\institute[PS]{Pond School}\date{Spring term}
       \AtBeginSection[]{\begin{frame}{Next}\tableofcontents[currentsection]\end{frame}}
       \newcommand{\slide}[2]{\begin{frame}{#1}#2\end{frame}}`,
     )
     expect(source).toContain('institute: "Pond School"')
+    expect(source).toContain('description: "Spring term"')
     expect(summaries).toEqual([
       'Outline | Life',
       'Life',
@@ -78,7 +79,7 @@ describe.skipIf(!hasPandoc)('beamer (needs pandoc)', () => {
     ],
     [tex`\begin{semiverbatim}if (a) \{ \alert<2>{b}; \}\end{semiverbatim}`, 'if (a) { b; }'],
     [tex`\begin{verbatim}\only<0>{a}\end{verbatim}`, tex`\only<0>{a}`],
-    [tex`\begin{equation*}<x,y>\end{equation*}`, '<x,y>'],
+    [tex`\begin{equation*}${'\n'}<1,2>\end{equation*}`, '<1,2>'],
   ])('keeps the text of %j', async (content, expected) => {
     expect((await importLecture(frame(content))).summaries).toEqual([`Frogs | ${expected}`])
   })
@@ -144,6 +145,20 @@ describe.skipIf(!hasPandoc)('beamer (needs pandoc)', () => {
     const { source, warnings, summaries } = await importLecture(body, preamble)
     expect(source + warnings).not.toContain('ZQ')
     expect(summaries.join(' ')).toContain('Kept')
+  })
+
+  it('reports a drawing instead of printing its code', async () => {
+    const { summaries, warnings } = await importLecture(
+      frame(tex`A \begin{circuitikz}\draw (0,0) to (1,1);\end{circuitikz}`),
+    )
+    expect(summaries).toEqual(['Frogs | A'])
+    expect(warnings).toContain('left out tikzpicture')
+  })
+
+  it('keeps the target of a reference', async () => {
+    const body = frame(tex`\begin{claim}\label{wet} A \end{claim}`) + frame(tex`See \ref{wet}.`)
+    const { source } = await importLecture(body, tex`\documentclass{beamer}\newtheorem{claim}{Claim}`)
+    expect(compile(source, { file: 'a.tex' }).warnings).toEqual([])
   })
 
   it('crops an image that has an overlay', async () => {

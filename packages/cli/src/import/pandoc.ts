@@ -89,7 +89,7 @@ function readMessages(log: string): string[] {
     .filter(message => !RE_TRANSLATION_WARNING.test(message))
   // Only the names: the argument of `\note` is private.
   const skipped = [...log.matchAll(/^\[INFO\] Skipped '(.*)/gm)]
-    .map(([, content = '']) => content)
+    .map(([, content = '']) => (content.startsWith('\\begin{tikzpicture}') ? 'tikzpicture' : content))
     .filter(content => !content.startsWith('\\') || !RE_LAYOUT_COMMAND.test(content))
     .map(content => /^(?:\\|\.\. )?[\w-]*/.exec(content)?.[0])
     .filter(Boolean)

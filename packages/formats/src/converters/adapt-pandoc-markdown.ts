@@ -1,7 +1,7 @@
 /** Adapts the CommonMark that pandoc writes to what the compiler reads. */
 import type { Nodes } from 'mdast'
 import { parse } from 'yaml'
-import { parseCached } from '#compiler/source'
+import { parseCached, parseDate } from '#compiler/source'
 import { formatFrontmatter } from './serialize-markdown.ts'
 
 const RE_FRONTMATTER = /^---\n([\s\S]*?)\n---\n/
@@ -53,12 +53,14 @@ export function adaptPandocMarkdown(markdown: string): string {
     read(key)
       .replaceAll(/\\?\s*\n\s*/g, ' ')
       .trim()
+  // `\date` takes any text, such as "Spring term".
+  const isDate = parseDate(readLine('date')) !== undefined
   const fields = {
-    description: readLine('subtitle'),
+    description: [readLine('subtitle'), isDate ? '' : readLine('date')].filter(Boolean).join(' · '),
     author: readLine('author'),
     institute: readLine('institute'),
     density: readLine('density'),
-    date: readLine('date'),
+    date: isDate ? readLine('date') : '',
     lang: readLine('lang'),
     published: /^(?:true|yes)$/i.test(read('draft')) || /^(?:false|no)$/i.test(read('published')) ? 'false' : '',
   }

@@ -72,12 +72,20 @@ function splitAtPauses(inlines: PandocNode[]): PandocNode[] {
   return [...blocks, ...createParagraph(run)]
 }
 
+/** Keeps a theorem's label, which `\ref` links to. */
+function addAnchor(blocks: PandocNode[], id: string): PandocNode[] {
+  const [first, ...rest] = blocks
+  if (!id || first?.t !== 'Para') return blocks
+
+  return [{ t: 'Para', c: [...first.c, { t: 'Span', c: [[id, [], []], []] }] }, ...rest]
+}
+
 /** Unwraps environments, which only position their content. */
 function flatten(blocks: PandocNode[]): PandocNode[] {
   return blocks.flatMap(block => {
     if (block.t === 'Para' || block.t === 'Plain') return splitAtPauses(block.c)
     if (block.t !== 'Div') return [block]
-    return isDiv(block, 'columns') ? convertColumns(block.c[1]) : flatten(block.c[1])
+    return isDiv(block, 'columns') ? convertColumns(block.c[1]) : addAnchor(flatten(block.c[1]), block.c[0][0])
   })
 }
 
@@ -168,7 +176,8 @@ export function convertFrames(json: string, source: string): string {
   )
   const contents: PandocNode[] = sections.length > 0 ? [{ t: 'BulletList', c: sections }] : []
 
-  let level = 0
+  // A frame before the first section isn't a section itself.
+  let level = sections.length > 0 ? 1 : 0
   const blocks = topBlocks.flatMap(block => {
     if (block.t === 'Div') return convertFrame(block, level + 1, contents)
     if (block.t !== 'Header') return hasOnlyFrames ? [] : flatten([block])

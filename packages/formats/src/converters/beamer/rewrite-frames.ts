@@ -13,13 +13,20 @@ const RE_BEAMER = /\\documentclass\s*(?:\[[^[\]]*\]\s*)?\{[^{}]*beamer|\\begin\s
 /** A group with one of these starts the frame's content, and isn't a title. */
 const RE_BODY = /\\(?:begin|par|frametitle|titlepage|tableofcontents)\b|^\s*\\includegraphics|\n[ \t\r]*\n/
 const RE_SEMIVERBATIM = /\\begin\{semiverbatim\}([\s\S]*?)(?:\\end\{semiverbatim\}|$)/g
+/** pandoc would print the code of these drawings. It leaves out a `tikzpicture`. */
+const RE_DRAWING = /^(?:circuitikz|(?:pgf|ps)?picture|forest|tikztimingtable|bytefield)$/
 const RE_LIST = /^(?:itemize|enumerate|description)$/
 const RE_BLOCK = /^(?:alert|example)?block$/
 /** Beamer defines these, without numbers. */
 const RE_THEOREM = /^(?:theorem|corollary|lemma|fact|problem|definitions?|examples?|proof)$/i
 const RE_THEOREM_DEFINITION = /\\(?:newtheorem\*?|(?:re)?newenvironment)\s*\{([^{}]+)\}/g
 /** pandoc would leave out the content of these boxes. */
-const MACROS = String.raw`\providecommand{\scalebox}[2]{#2}\providecommand{\resizebox}[3]{#3}`
+const MACROS = [
+  String.raw`\providecommand{\scalebox}[2]{#2}`,
+  String.raw`\providecommand{\resizebox}[3]{#3}`,
+  String.raw`\providecommand{\rotatebox}[3][]{#3}`,
+  String.raw`\providecommand{\fcolorbox}[3]{#3}`,
+].join('')
 
 export function isBeamer(source: string): boolean {
   return RE_BEAMER.test(maskInertText(source))
@@ -103,7 +110,7 @@ const COMMANDS = new Map<string, Rewrite>([
   ['frame', rewriteFrameCommand],
   ['column', replaceWith('\\begin{column}\\end{column}', 1)],
   ['tableofcontents', replaceWith(`\\par ${TABLE_OF_CONTENTS}\\par `, 0)],
-  ...['fbox', 'framebox', 'makebox', 'shadowbox'].map(name => [name, replaceWith('', 0)] as const),
+  ...['fbox', 'framebox', 'makebox', 'shadowbox', 'shortstack'].map(name => [name, replaceWith('', 0)] as const),
   ['alert', rewriteHighlight],
   ['structure', rewriteHighlight],
   ['newcommand', rewriteDefinition],
@@ -146,6 +153,7 @@ export function rewriteFrames(source: string): string {
   let frameEnd = 0
 
   function findRewrite({ name, type, start }: Command): Rewrite | undefined {
+    if (type !== 'command' && RE_DRAWING.test(name)) return replaceWith(`\\${type}{tikzpicture}`, 0)
     if (type === 'end') return undefined
     if (type === 'begin' && RE_THEOREM.test(name) && !defined.has(name)) return rewriteTheorem
     if (type === 'begin') return RE_BLOCK.test(name) ? rewriteBlock : ENVIRONMENTS.get(name)

@@ -36,7 +36,8 @@ const RE_FORMULA_ENVIRONMENT = /^(?:equation|(?:fl)?align(?:at)?|gather|multline
 const RE_GAP = /[ \t\r]*(?:[\n%](?:(?<=%)[^\n]*\n)?[ \t\r]*(?:%[^\n]*\n[ \t\r]*)*)?/y
 const RE_SPECIFICATION = /<[^<>$]{0,200}>/y
 /** Away from its command, `<` is more likely to be text. */
-const RE_PLAIN_SPECIFICATION = /<(?:[\d +.,|:()-]|[a-z]+@|beamer|presentation|all|handout|trans|article){1,100}>/y
+const RE_PLAIN_SPECIFICATION =
+  /<(?:[\d +.,|:()-]|(?:alert|only|uncover|(?:in)?visible)@|beamer|presentation|all|handout|trans|article){1,100}>/y
 const MAX_ARGUMENTS = 9
 
 /** Maps the offset of each `{` and `[` to the offset after its partner. */

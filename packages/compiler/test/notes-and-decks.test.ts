@@ -20,7 +20,7 @@ function publish(source: string, file = 'a.md') {
 
 const fence = (info: string, code: string, marker = '```') => `${marker}${info}\n${code}\n${marker}`
 
-describe('Slidev’s magic-move', () => {
+describe('a magic-move block', () => {
   const VERSIONS = `${fence('js', 'let a = 1')}\n${fence('ts', 'const a = 2')}`
   const publishBlock = (info: string, content: string) =>
     publish(`# Sums\n\n## A sum\n\n${fence(info, content, '````')}\n`)
@@ -56,7 +56,7 @@ describe('Slidev’s magic-move', () => {
   })
 })
 
-describe('Notion’s export', () => {
+describe('an export from Notion', () => {
   const FILE = 'notes/Pond life 0123456789abcdef0123456789abcdef.md'
   const createPage = (opening: string, body = 'Read chapter 4.') =>
     `# Pond life\n\n${opening}\n\n## Homework\n\n${body}\n`
@@ -109,7 +109,7 @@ describe('Notion’s export', () => {
   })
 })
 
-describe('HedgeDoc', () => {
+describe('a HedgeDoc note', () => {
   const TAGS = '###### tags: `course` `week2`'
   const SECTION = '## A loop\n\nIt repeats.\n\n## A test\n\nIt ends.'
 

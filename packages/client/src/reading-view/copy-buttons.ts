@@ -22,6 +22,8 @@ async function copyText(text: string, button: HTMLElement): Promise<boolean> {
 /** It is outside the block, so that it doesn't scroll with long lines. */
 function addCopyButton(pre: HTMLElement, words: Record<string, string>): void {
   const status = Object.assign(document.createElement('span'), { role: 'status' })
+  const button = createButton('', () => void copy())
+  button.title = button.ariaLabel = words.copy!
   let timer: ReturnType<typeof setTimeout> | undefined
 
   async function copy(): Promise<void> {
@@ -31,9 +33,6 @@ function addCopyButton(pre: HTMLElement, words: Record<string, string>): void {
     clearTimeout(timer)
     timer = setTimeout(() => (status.textContent = ''), CONFIRMATION_MS)
   }
-
-  const button = createButton('', () => void copy())
-  button.title = button.ariaLabel = words.copy!
 
   const holder = Object.assign(document.createElement('div'), { className: 'copy-code' })
   holder.append(status, button)

@@ -27,7 +27,7 @@ const RE_TAB = /^@tab(?::\w+)?[ \t]+(\S.*)$/
 /** VuePress tabs. Its containers are handled in `colon-directives.ts`. */
 export const vuepress: Dialect = {
   name: 'vuepress',
-  selectors: { projectFiles: ['.vuepress'], markup: [/^:{3,}[^\n]*tabs[^\n]*\n+@tab\b/m] },
+  selectors: { projectFiles: ['.vuepress'], markup: [/^:{3,} ?(?:code-)?tabs\b[^\n]*\n+@tab\b/m] },
   extends: [containers, github, tableOfContents],
   line({ line }) {
     const tab = RE_TAB.exec(line)?.[1]

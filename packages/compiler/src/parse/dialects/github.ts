@@ -62,5 +62,7 @@ export const github: Dialect = {
     return kind && `${prefix}${kind.charAt(0).toUpperCase()}${kind.slice(1).toLowerCase()}: ${title.trim()}`
   },
   // In `move(:x:)`, the colons are code.
-  inline: [{ pattern: /(?<![\w:]|\w[([{]):([+-]?\w+):(?![\w:])/g, replace: ({ match }) => emojiByName.get(match[1]!) }],
+  inline: [
+    { pattern: /(?<![\w:])(?<!\w[([{]):([+-]?\w+):(?![\w:])/g, replace: ({ match }) => emojiByName.get(match[1]!) },
+  ],
 }

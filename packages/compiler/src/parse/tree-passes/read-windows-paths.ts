@@ -5,7 +5,7 @@ import { isRemoteUrl } from '../../model/remote-url.ts'
 import { findNodes, rewriteTree } from '../../model/tree.ts'
 
 const RE_DESTINATION = /\][(:][\s>]*(?:<([^<>\n]*)>|(\S+))/g
-const RE_ESCAPE = /\\([!-/:-@[-`{-~])/g
+const RE_ESCAPE = /\\((?=\p{ASCII})[\p{P}\p{S}])/gu
 
 /** Returns a URL as it was typed, before Markdown removed its escapes. */
 function findTypedUrl({ type, url, position }: Image | Definition, text: string): string | undefined {

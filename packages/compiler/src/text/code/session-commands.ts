@@ -1,5 +1,5 @@
 /** Tells the commands of a terminal session from its prompts and its output. */
-import { readCommand, indexLastLines } from './read-command.ts'
+import { indexLastLines, readCommand } from './read-command.ts'
 import { findFirstCommand, readPrompt } from './session-prompts.ts'
 
 export interface SessionCommand {

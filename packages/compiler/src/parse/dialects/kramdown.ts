@@ -68,6 +68,9 @@ export const kramdown: Dialect = {
   selectors: {
     markup: [
       new RegExp(LIST),
+      // The end of a list or a definition.
+      /^[-*:] [^\n]+\n\n?\^\n/m,
+
       /(?<=\S[ \t]{0,9}\n)[ \t>]*\{ ?\.[a-z][^{}\n]*\}[ \t]*$|^#.*\n\{ ?#[a-z][^{}\n]*\}[ \t]*$/im,
       /<[a-z][^<>]{0,500}\smarkdown(?=[\s=>])/,
     ],

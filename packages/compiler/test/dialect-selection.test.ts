@@ -172,6 +172,13 @@ describe('privacy markers work without any dialect', () => {
     '```{notes}\nZQ is private.\n```',
     '```{note}\nIt is wet.\n```\n\n% ZQ is private.',
     '```{r, include=FALSE}\nZQ\n```',
+    '{% # ZQ is private. %}',
+    '!!! note\n\n    It is wet.\n\n    <!-- ZQ is private. -->',
+    '=== "Ponds"\n\n    It is wet. <!-- ZQ is private. -->',
+    'Pond\n\n:   It is wet.\n\n    <!-- ZQ is private. -->',
+    '```ad-note\nIt is wet. %% ZQ is private. %%\n```',
+    '```{note}\nIt is wet.\n<!-- ZQ is private. -->\n```',
+    '```{=html}\n<!-- ZQ is private. -->\n```',
     '---\nlayout: center\n---\n\nIt is wet.\n\n<!-- ZQ is private. -->\n\n---',
   ]
 

@@ -36,6 +36,7 @@ function convertAdmonitionFences(text: string): string {
 /** Admonitions written as code fences in mdBook, Obsidian and javascript.info. */
 export const admonitionFences: Dialect = {
   name: 'admonition-fences',
+  unwrapsCode: true,
   selectors: { fence: RE_ADMONITION_FENCE },
   extends: [containers],
   blocks: [{ detect: RE_ADMONITION_FENCE, rewrite: convertAdmonitionFences }],

@@ -16,6 +16,8 @@ export interface Dialect extends Syntax {
   selectors: Selectors
   /** The dialects that it selects too. */
   extends?: Dialect[]
+  /** Without it, some of its text is a code block. A comment there would be public, whatever `dialect:` says. */
+  unwrapsCode?: boolean
 }
 
 /** Any one of them selects the dialect. Ordinary prose must match none. */

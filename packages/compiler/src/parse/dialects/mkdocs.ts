@@ -23,6 +23,7 @@ const RE_PERMALINK = /\[[¶#§🔗]\]\(#[^()\n]*\)(?=[ \t]*$)/gmu
 /** MkDocs and Python-Markdown extensions: admonitions, tabs, keys, icons and abbreviations. */
 export const mkdocs: Dialect = {
   name: 'mkdocs',
+  unwrapsCode: true,
   selectors: {
     projectFiles: ['mkdocs.yml', 'mkdocs.yaml', 'zensical.toml'],
     markup: [

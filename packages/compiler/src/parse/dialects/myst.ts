@@ -247,6 +247,7 @@ function convertRoles(line: string, titles: Map<string, string>): string {
 /** MyST, Jupyter Book and Sphinx. */
 export const myst: Dialect = {
   name: 'myst',
+  unwrapsCode: true,
   selectors: {
     projectFiles: ['myst.yml', '_toc.yml', 'conf.py'],
     frontmatter: /^(?:jupytext|kernelspec|myst):/m,

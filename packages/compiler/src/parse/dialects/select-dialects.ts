@@ -4,6 +4,7 @@ import type { SplitArticle } from '../frontmatter/frontmatter.ts'
 import type { SpanLookup } from '../scanner/spans.ts'
 import type { Dialect, Syntax } from './dialect.ts'
 import { createLineLookup } from '../../text/line-lookup.ts'
+import { findComments } from '../scanner/find-comments.ts'
 import { scanSource } from '../scanner/scan-source.ts'
 import { createSpanLookup } from '../scanner/spans.ts'
 import { visitFences } from '../scanner/visit-fences.ts'
@@ -33,6 +34,9 @@ interface MarkupFinder {
   findFence: (pattern: RegExp) => number | undefined
 }
 
+/** The scanner takes an admonition's indented content for text, but Markdown doesn't. */
+const RE_INDENTED_COMMENT = /^(?: {4}|\t).*<!--/m
+
 export function selectDialects(split: SelectSource, options: SelectOptions): DialectSelection {
   const declared = split.meta.dialects
   const inherited = declared ? undefined : options.inherited
@@ -46,6 +50,9 @@ export function selectDialects(split: SelectSource, options: SelectOptions): Dia
     else if (!isDeclared) {
       const reason = findFileReason(dialect, split, options) ?? findMarkupReason(dialect, split, finder)
       if (reason) reasons.set(dialect, reason)
+    } else if (dialect.unwrapsCode) {
+      const reason = findMarkupReason(dialect, split, finder)
+      if (reason && hasCommentInCode(split.body)) reasons.set(dialect, reason)
     }
   }
 
@@ -57,6 +64,16 @@ export function selectDialects(split: SelectSource, options: SelectOptions): Dia
     choices: [...reasons].flatMap(([dialect, reason]) => (implied.has(dialect) ? [] : { name: dialect.name, reason })),
     isDeclared,
   }
+}
+
+function hasCommentInCode(text: string): boolean {
+  if (RE_INDENTED_COMMENT.test(text)) return true
+
+  return scanSource(text).code.blocks.some(({ start, end }) => {
+    const code = text.slice(start, end)
+    const { html, hidden } = findComments(code, code)
+    return html.length > 0 || hidden.length > 0
+  })
 }
 
 function listExtended(dialect: Dialect): Dialect[] {

@@ -31,6 +31,8 @@ const COMMENT_SYNTAXES: CommentSyntax[] = [
   { opening: /^[ \t>]*\[(?:\/\/|comment)\]:[ \t]*(?:#|<>)[ \t]+(?=\(.*\)[ \t]*$|".*"[ \t]*$)/, closing: /$/m },
   // Liquid, Hugo, Jinja, Handlebars and EJS
   { opening: /\{%-?\s*comment\s*-?%\}/, closing: /\{%-?\s*end_?(?:comment)?\s*-?%\}/, isTemplateTag: true },
+  // `{%` above `#1` is a TeX macro.
+  { opening: /\{%-?\s*#(?!\d)/, closing: /%\}/, isTemplateTag: true },
   { opening: /\{\{[<%]\s*comment\s*[>%]\}\}/, closing: /\{\{[<%]\s*\/\s*comment\s*[>%]\}\}/, isTemplateTag: true },
   { opening: /\{\{(?:- )?\/\*/, closing: /\*\/(?: -)?\}\}/, isTemplateTag: true },
   { opening: /(?<![$\\{])\{#-?(?=\s)/, closing: /#\}/, isTemplateTag: true },

@@ -62,6 +62,7 @@ function convertDefinitionLists(text: string, { isCode }: BlockContext): string 
 
 export const definitionLists: Dialect = {
   name: 'definition-lists',
+  unwrapsCode: true,
   // A term is a paragraph of one line.
   selectors: { markup: [/(?<=^|\n\n)[^\s#>|:][^\n]{0,200}\n\n? {0,3}:[ \t]+\S/] },
   blocks: [{ detect: RE_DEFINITIONS, rewrite: convertDefinitionLists }],

@@ -39,6 +39,7 @@ function convertRawFences(text: string): string {
 /** Pandoc Markdown. Its speaker notes are handled in `speaker-notes/`. */
 export const pandoc: Dialect = {
   name: 'pandoc',
+  unwrapsCode: true,
   selectors: {
     // A title block arrives as compact JSON.
     frontmatter:

@@ -140,6 +140,13 @@ describe('selectors', () => {
     expect(read('See [[Toads]].', { frontmatter: 'dialect: Obsidian' }).text).toBe('See Toads.')
   })
 
+  it('`dialect: hedgedoc` has that tool’s shared syntax', () => {
+    const { text } = read('[TOC]\n\n{%youtube abc %}\n\nThey jump.^[Far.]', { frontmatter: 'dialect: hedgedoc' })
+
+    expect(text).toContain('https://youtu.be/abc')
+    expect(text).not.toMatch(/TOC|\^\[/)
+  })
+
   it('`dialect:` wins over all others', () => {
     const text = 'See [[Toads|the toads]] and [@maria] :tada:'
     const options = { file: 'a.qmd', projectFiles: ['.obsidian'], frontmatter: 'dialect: gfm' }

@@ -8,8 +8,11 @@ import { visitFences } from '../scanner/visit-fences.ts'
 import { containers } from './colon-directives.ts'
 import { github } from './github.ts'
 import { highlights } from './highlights.ts'
+import { inlineFootnotes } from './pandoc/inline-footnotes.ts'
 import { superscripts } from './pandoc/superscripts.ts'
+import { siteTemplates } from './site-templates.ts'
 import { RE_PRIVATE_DIRECTIVE } from './slidev.ts'
+import { tableOfContents } from './table-of-contents.ts'
 
 /** `js=`, `js=101` or `js=+`. Captures the first number, or the plus. */
 const RE_NUMBERED = /^[\w#+-]*!?=(\d*|\+)!?(?=$| +\[)/
@@ -75,7 +78,7 @@ export const hedgedoc: Dialect = {
     fence: /^(?:`{3,}|~{3,})(?:[\w#+-]*=(?:\d*|\+)!?|\w[\w#+-]*!=?)(?:$| +\[)/,
     markup: [/^#{6} tags ?[:：]/im],
   },
-  extends: [containers, github, highlights, superscripts],
+  extends: [containers, github, highlights, inlineFootnotes, siteTemplates, superscripts, tableOfContents],
   blocks: [{ detect: /=\+/, rewrite: continueLineNumbers }],
   tree: skipTags,
 }

@@ -20,12 +20,14 @@ const GAP = '\uFFFC'
 /** Podium's own syntax, outside code. Nothing else may be missing from the reading view. */
 const OWN_SYNTAX: Record<string, RegExp> = {
   'display formula': /(?<!\\)\$\$(?:(?!\n\s*\n)[^$])+\$\$/g,
+  'display formula with blank lines but no prose': /(?<!\\)\$\$(?:(?!\p{L}{3}(?: \p{L}+){3})[^$])+\$\$/gu,
   'inline formula': /(?<![\\$\p{L}\p{N}])\$(?![\s$])(?:\\.|(?!\n\s*\n)[^\\$])+(?<!\s)\$(?![\p{L}\p{N}])/gu,
+  'padded formula': /(?<!\S)\$ (?:\S+|(?=[^$\n]*[\\^_=<>])[^$\n]+) \$(?![\p{L}\p{N}])/gu,
   'bracketed formula on its own lines': /^[ \t]*\\\[(?:(?!\n\s*\n|\\\])[\s\S])+\\\][ \t]*$/gm,
   'bracketed formula with TeX': /\\[([](?=(?:(?!\\[)\]]).)*(?:\\[a-z]|[\^_=]))(?:(?!\\[)\]]).)+\\[)\]]/gi,
   'heading ID': /(?<=^#{1,6} .*)\{#[\w-]+\}$/gm,
-  'table caption': /(?<=^|\n\n)(?:Table)?: (?=(?:.+\n)+\n\|)|(?<=\|\n\n)(?:Table)?: /g,
-  'comment on its own line': /^%%(?:(?!%%).)*%%$/gm,
+  'table caption': /(?<=^|\n\n)(?:Table)?:(?=\s(?:.+\n)+\n\|)|(?<=\|\n\n)(?:Table)?:(?=\s)/g,
+  'comment between sentences': /(?<=^(?:[ \t>-]|\d\.)*|[.!?|] )%%(?:(?!%%)[\s\S])*%%(?! ?[\p{Ll}\d])/gmu,
   'typed bullet': /^[ \t]*•/gm,
   'alert label': /(?<=^[ \t]*> ?)\[!(?:note|tip|important|warning|caution)\]/gim,
 }
@@ -34,6 +36,9 @@ const OWN_SYNTAX: Record<string, RegExp> = {
 const RE_CODE_MARK = /(?:\/\/|#) (?:\[!code [^\]\n]+\]|highlight-(?:next-line|start|end))/g
 
 const RE_FRONT_MATTER = /^---\n[\s\S]*?\n---\n/
+/** Each captures a marker, or matches any other character. */
+const RE_BLOCK_MARKER = /(\n(?:(?:[>#-]|\d+\.) )+)|\S/g
+const RE_CELL_MARKER = /(?<!\\)(\|)|\S/g
 const RE_FENCE = /^(?:```|~~~)/
 const UNSHOWN_ELEMENTS = new Set(['script', 'style', 'template'])
 
@@ -54,17 +59,25 @@ export function getHtmlText(html: string): string {
   return getText(raw({ type: 'root', children: [{ type: 'raw', value: html }] }))
 }
 
-/** Replaces Podium's own syntax with gaps of the same length. */
+/** Replaces Podium's own syntax with gaps of the same length. Blocks and cells keep their markers. */
 function maskOwnSyntax(source: string): string {
   const characters = source.split('')
   const withoutCode = source.split('')
-  visit(markdown.parse(source), ['code', 'inlineCode'], ({ position }) => {
-    withoutCode.fill(GAP, position!.start.offset, position!.end.offset)
+  const rows = new Uint8Array(source.length)
+  visit(markdown.parse(source), ({ type, position }) => {
+    const { start, end } = position!
+    if (type === 'code' || type === 'inlineCode') withoutCode.fill(GAP, start.offset, end.offset)
+    if (type === 'tableRow') rows.fill(1, start.offset, end.offset)
   })
 
   const prose = withoutCode.join('')
-  for (const { 0: syntax, index } of Object.values(OWN_SYNTAX).flatMap(pattern => [...prose.matchAll(pattern)]))
-    characters.splice(index, syntax.length, ...syntax.replace(/\S/g, GAP))
+  for (const { 0: syntax, index } of Object.values(OWN_SYNTAX).flatMap(pattern => [...prose.matchAll(pattern)])) {
+    const isInRow = rows[index] === 1
+    if (isInRow && syntax.includes('\n')) continue
+
+    const masked = syntax.replace(isInRow ? RE_CELL_MARKER : RE_BLOCK_MARKER, (_, marker?: string) => marker ?? GAP)
+    characters.splice(index, syntax.length, ...masked)
+  }
 
   return characters.join('')
 }
@@ -118,9 +131,10 @@ function listRuns(node: Nodes, source: string): TextRun[] {
 }
 
 /** Lists the runs of the body, then those of each footnote, since a renderer may put a footnote anywhere. */
-export function listShownText(file: string): TextRun[][] {
+export function listShownText(file: string, { hasOwnSyntax = true } = {}): TextRun[][] {
   const text = file.replace(/^\uFEFF/, '').replace(/\r\n/g, '\n')
-  const source = maskOwnSyntax(text.replace(RE_FRONT_MATTER, keepLineBreaks))
+  const body = text.replace(RE_FRONT_MATTER, keepLineBreaks)
+  const source = hasOwnSyntax ? maskOwnSyntax(body) : body
   const tree = markdown.parse(source)
 
   const sequences = [listRuns(tree, source)]

@@ -24,12 +24,20 @@ function findMissingRuns(runs: TextRun[], readingText: string): TextRun[][] {
   const groups: TextRun[][] = [[]]
   let cursor = 0
 
-  for (const run of runs) {
+  for (const [position, run] of runs.entries()) {
     const index = readingText.indexOf(run.text, cursor)
-    if (index < 0) {
-      groups.at(-1)!.push(run)
+    const end = index + run.text.length
+    const group = groups.at(-1)!
+
+    // A lost `.` also occurs further down, and going there would blame the runs in between.
+    const isPassed = ({ text }: TextRun) =>
+      readingText.slice(cursor, end).includes(text) && !readingText.includes(text, end)
+    const mayBeChance = () => run.text.length === 1 || (index > cursor && runs.slice(position + 1).some(isPassed))
+
+    if (index < 0 || (group.length > 0 && mayBeChance())) {
+      group.push(run)
     } else {
-      cursor = index + run.text.length
+      cursor = end
       groups.push([])
     }
   }
@@ -43,8 +51,12 @@ function findMissingRuns(runs: TextRun[], readingText: string): TextRun[][] {
  */
 export function findLostText(source: string, file: string): LostText[] {
   const readingText = getReadingText(source, file)
-  const groups = listShownText(source).flatMap(runs => findMissingRuns(runs, readingText))
-  if (groups.length === 0) return []
+  const findGroups = (hasOwnSyntax: boolean) =>
+    listShownText(source, { hasOwnSyntax }).flatMap(runs => findMissingRuns(runs, readingText))
+
+  // What looks like a formula may be two prices, with half of an emphasis between them.
+  const groups = findGroups(true)
+  if (groups.length === 0 || findGroups(false).length === 0) return []
 
   const { warnings, notices } = compile(source, { file })
   const codes = new Map([...notices, ...warnings].map(({ line, code }) => [line, code]))

@@ -55,9 +55,27 @@ describe('the reading view', () => {
     `Table: The set {1, 2}\n\n${TABLE}`,
     `${TABLE}\n\nTable 1: Results for {n=1}`,
     '## The block {#if user}\n\nIt shows a name.',
+    '%\n\nThat sign means percent.',
+    '| a | b |\n| - |\n| `x|y` is no table',
+    'Use {/*,/var/*/} with a*b.',
+    'The prompt goes from $ -> $ again.',
+    'It costs 5$ and ^C $(ends) it.',
+    'So\n\n$$x = 1$$.\n\nThat is all.',
+    '\\[x^2 = 1\\] => \\[x^4 = 1\\]',
+    '---\ndialect: gfm\n---\n\n```\nWrite *!* and */!* around it.\n```',
+    '-> **Done** in an hour.',
+    'It costs $2\n> or 5$.',
+    '| Key | Price |\n| - | - |\n| $? or ^C | 1 |\n| b | 5$ |',
+    'White is {#fff}\n\nBlack is its opposite.',
     '## Issues {#1 and #2}\n\nBoth are closed.',
   ])('keeps %j as typed', source => {
     expect(findLostText(source, 'a.md')).toEqual([])
+  })
+
+  it('reports a comment that ends in code', () => {
+    expect(findLostText('%%time is a magic, like `%%bash`.', 'a.md')).toMatchObject([
+      { reportedAs: 'ambiguous-comment' },
+    ])
   })
 
   it('keeps the number of a list item that looks like a heading', () => {

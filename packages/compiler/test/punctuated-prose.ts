@@ -4,7 +4,7 @@ import * as fc from 'fast-check'
 /** Each becomes a word of its own, so that a lost piece can't be mistaken for a later one. */
 const WORD = '\u0001'
 
-/** `W` is a word. Markup that only another tool writes, such as `H~2~O` or `:tada:`, would select its dialect. */
+/** `W` is a word. */
 const CODE_TALK = String.raw`
   W[[W]] W[[W/W]] [[W]] [[1]] [[1,2],[3,4]] W[W] [W] [W][W] [W]: [] [[ ]] [caption] [TOC] [x] [^W] [^0-9] [:alpha:] [[:digit:]]
   {W} {W,W} {{W}} {1..9} {} {{ }} {:W} {W=1} {.W} {W:W} {#W} {%W%} {/*,/W/*/} {+W+} {-W-} {=W} {!W!} {@W} {$W}
@@ -23,6 +23,17 @@ const CODE_TALK = String.raw`
   .trim()
   .split(/\s+/)
   .map(token => token.replaceAll('W', WORD))
+
+/** What the tokens can form that only another tool writes. Such an article turns dialects off. */
+const OTHER_TOOLS_MARKUP: Record<string, RegExp> = {
+  'title block': /^% /,
+  'definition': /^.+\n\n?: /m,
+  'container': /^::: \S/m,
+  'leaf directive': /^::\w+\{/m,
+  'attribute list': /(?:^#+ .*|^)\{\.\w+\}$/m,
+  'Docsify tip': /(?:^|\n\n)\?> /,
+  'table of contents': /^\[TOC\]$/m,
+}
 
 const word = fc.constant(WORD)
 const punctuation = fc.constantFrom(...CODE_TALK)
@@ -65,5 +76,8 @@ export const punctuatedArticle: fc.Arbitrary<string> = fc
   .tuple(fc.constantFrom('', '# Title\n\n## Part\n\n'), fc.array(block, { minLength: 1, maxLength: 6 }))
   .map(([opening, blocks]) => {
     let count = 0
-    return `${opening}${blocks.join('\n\n')}\n`.replaceAll(WORD, () => formatWord(count++))
+    const body = `${opening}${blocks.join('\n\n')}\n`.replaceAll(WORD, () => formatWord(count++))
+
+    const hasMarkup = Object.values(OTHER_TOOLS_MARKUP).some(pattern => pattern.test(body))
+    return hasMarkup ? `---\ndialect: gfm\n---\n\n${body}` : body
   })

@@ -43,6 +43,8 @@ export interface InlineMath extends Literal {
 /** A display formula. */
 export interface Math extends Literal {
   type: 'math'
+  /** What ends the sentence after it, such as a full stop. Slides leave it out. */
+  punctuation?: string
   data: RenderedFormula & Literal['data']
 }
 

@@ -133,13 +133,25 @@ function restoreSourceText(node: Nodes, formulas: SourceFormula[], macros: Macro
   return 'value' in node ? ({ ...node, value: toSource(node.value) } as Nodes) : node
 }
 
+const RE_PRINTED = /[\p{L}\p{N}\p{P}\p{S}]/u
+const RE_PUNCTUATION = /^[.,;:!?。，、；：]+$/
+
+/** Returns the punctuation that some nodes consist of, if they do. */
+function readPunctuation(nodes: PhrasingContent[]): string | undefined {
+  const text = nodes.every(node => node.type === 'text') ? nodes.map(({ value }) => value).join('') : ''
+  return RE_PUNCTUATION.exec(text.trim())?.[0]
+}
+
 /** Splits a paragraph at its display formulas. */
 export function splitAtDisplays(block: Paragraph): RootContent[] {
   const out: RootContent[] = []
   let inlineNodes: PhrasingContent[] = []
   let lineOffset = 0
   const close = () => {
-    if (inlineNodes.some(child => child.type !== 'text' || /[\p{L}\p{N}]/u.test(child.value)))
+    const formula = out.at(-1)
+    const punctuation = readPunctuation(inlineNodes)
+    if (punctuation && formula?.type === 'math') formula.punctuation = punctuation
+    else if (inlineNodes.some(child => child.type !== 'text' || RE_PRINTED.test(child.value)))
       out.push({ ...block, children: inlineNodes, data: lineOffset > 0 ? { ...block.data, lineOffset } : block.data })
 
     lineOffset += countLineBreaks(inlineNodes)

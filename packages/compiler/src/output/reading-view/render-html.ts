@@ -56,6 +56,12 @@ function createElement(tagName: string, properties: Properties, children: Elemen
   return { type: 'element', tagName, properties, children }
 }
 
+/** On a line of its own, the sentence's punctuation would look like a stray dot. */
+function renderDisplayFormula({ data, punctuation }: Math): ElementContent {
+  const tex = punctuation ? `${data.tex} \\text{${punctuation}}` : data.tex
+  return createElement('p', {}, [createRawNode(renderMathmlMarkup(tex, true))])
+}
+
 function renderRuby(state: State, node: RubyNode): ElementContent {
   const wrap = (tagName: string, value: string) => createElement(tagName, {}, [{ type: 'text', value }])
   return createElement('ruby', {}, [...state.all(node), wrap('rp', '('), wrap('rt', node.reading), wrap('rp', ')')])
@@ -138,7 +144,7 @@ function renderCode(node: Code, parent: Parents | undefined, { highlight }: Html
 export function renderHtml(blocks: readonly RootContent[], options: HtmlRenderOptions): string {
   const handlers = {
     inlineMath: (_: State, { data }: InlineMath) => createRawNode(renderMathmlMarkup(data.tex, false)),
-    math: (_: State, { data }: Math) => createElement('p', {}, [createRawNode(renderMathmlMarkup(data.tex, true))]),
+    math: (_: State, node: Math) => renderDisplayFormula(node),
     superscript: (state: State, node: ScriptNode) => createElement('sup', {}, state.all(node)),
     subscript: (state: State, node: ScriptNode) => createElement('sub', {}, state.all(node)),
     ruby: renderRuby,

@@ -62,13 +62,17 @@ function readMarkLine(line: string, hasDelimiters: boolean): string | undefined 
   return RE_MARK_LINE.exec(line)?.[1]
 }
 
+/** Without its closing mark, `*!*` is code, such as an IRC mask. */
+export function hasHighlightDelimiters(text: string): boolean {
+  return text.includes('*!*') && text.includes('*/!*')
+}
+
 /** Moves the marks into `data.marks`. One that Podium doesn't know becomes an option, and so is reported. */
-export function readCodeMarks(code: Code): Code {
+export function readCodeMarks(code: Code, isJavascriptInfo = false): Code {
   if (!RE_ANY_MARK.test(code.value)) return code
 
   const written = code.value.split('\n')
-  // Without its closing mark, `*!*` is code, such as an IRC mask.
-  const hasDelimiters = code.value.includes('*!*') && code.value.includes('*/!*')
+  const hasDelimiters = isJavascriptInfo && hasHighlightDelimiters(code.value)
   const lines: { text: string; kinds: MarkKind[] }[] = []
   const unknown: NodeOption[] = []
   /** The index of the line before which each kind of mark ends. */

@@ -3,6 +3,7 @@ import type { TreeContext } from '../context.ts'
 import { withData } from '../../model/nodes.ts'
 import { rewriteTree } from '../../model/tree.ts'
 import { sliceCodeLines } from '../../text/code/line-marks.ts'
+import { javascriptInfo } from '../dialects/documentation-sites.ts'
 import { mkdocs } from '../dialects/mkdocs.ts'
 import { isPrivateChunk } from '../privacy/private-code-chunks.ts'
 import { parseChunkOptions, parseFenceOptions } from './parse-fence-options.ts'
@@ -18,12 +19,13 @@ const RE_INLINE_LANGUAGE = /^#!\w+ (?=\S)/
 /** Moves what tells a site generator how to display or run code into `data`. Hidden chunks are flagged as private. */
 export function stripCodeAnnotations(blocks: RootContent[], { hidesChunks, dialects }: TreeContext): RootContent[] {
   const isMkdocs = dialects.syntaxes.includes(mkdocs)
+  const isJavascriptInfo = dialects.syntaxes.includes(javascriptInfo)
 
   return rewriteTree(blocks, {
     enter(node) {
       if (node.type === 'inlineCode' && isMkdocs) return { ...node, value: node.value.replace(RE_INLINE_LANGUAGE, '') }
       return node.type === 'code'
-        ? stripBlockAnnotations(readCodeMarks(putLanguageFirst(node)), hidesChunks)
+        ? stripBlockAnnotations(readCodeMarks(putLanguageFirst(node), isJavascriptInfo), hidesChunks)
         : undefined
     },
   })

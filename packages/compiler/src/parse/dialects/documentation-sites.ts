@@ -1,5 +1,6 @@
 /** Documentation sites with little syntax of their own. */
 import type { Dialect, LineContext } from './dialect.ts'
+import { hasHighlightDelimiters } from '../code/read-code-marks.ts'
 import { admonitionFences } from './admonition-fences.ts'
 import { containers } from './colon-directives.ts'
 import { isInHeading } from './dialect.ts'
@@ -14,7 +15,9 @@ const RE_ARROW = /^(?:!>|\?>|->|~>)[ \t]+(?=\S)/
 /** Docsify callouts. */
 export const docsify: Dialect = {
   name: 'docsify',
-  selectors: { markup: [/(?<=^|\n\n)(?:[!?]>[ \t]+[^\sa-z]|[-~]>[ \t]+\*\*)/] },
+  selectors: {
+    markup: [/(?<=^|\n\n)[!?]>[ \t]+[^\sa-z]/, /(?<=^|\n\n)[-~]>[ \t]+\*\*(?:note|tip|warning|important)/i],
+  },
   extends: [github],
   line({ line, lines, at }) {
     const arrow = RE_ARROW.exec(line)
@@ -38,7 +41,10 @@ export const vuepress: Dialect = {
 /** Heading IDs of javascript.info. Its admonitions are handled in `admonition-fences.ts`. */
 export const javascriptInfo: Dialect = {
   name: 'javascript-info',
-  selectors: { fence: /^`+(?:smart|warn) header=/, markup: [/^#{1,6} [^[\n]+\[#[a-z]+(?:-[a-z]+)+\]$/m] },
+  selectors: {
+    fence: /^`+(?:smart|warn) header=/,
+    markup: [/^#{1,6} [^[\n]+\[#[a-z]+(?:-[a-z]+)+\]$/m, hasHighlightDelimiters],
+  },
   extends: [admonitionFences],
   inline: [
     {

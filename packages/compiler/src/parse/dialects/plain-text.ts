@@ -22,7 +22,7 @@ function escapeTablePipes(text: string, { isCode }: BlockContext): string {
   let columns = 0
   return lines
     .map((line, i) => {
-      if (line.includes('|') && RE_DELIMITERS.test(line) && (lines[i - 1] ?? '').includes('|') && !isCode(i))
+      if (line.includes('|') && RE_DELIMITERS.test(line) && isHeaderRow(lines[i - 1] ?? '', line) && !isCode(i))
         columns = countCells(line)
       else if (line.trim() === '') columns = 0
       if (columns === 0 || countCells(line) <= columns) return line
@@ -32,6 +32,14 @@ function escapeTablePipes(text: string, { isCode }: BlockContext): string {
       return countCells(escaped) >= columns ? escaped : row
     })
     .join('\n')
+}
+
+const RE_FORMULA = /\$[^$]+\$|\\\([^\n]{1,200}?\\\)/g
+
+/** With another number of cells, there is no table. A formula's pipes don't count. */
+function isHeaderRow(row: string, delimiters: string): boolean {
+  const counts = [row, row.replace(RE_FORMULA, '')].map(countCells)
+  return row.includes('|') && counts.includes(countCells(delimiters))
 }
 
 function countCells(row: string): number {
@@ -108,7 +116,7 @@ export const plainTextConventions: Syntax = {
     // File names and globs, such as __init__.py.
     {
       pattern:
-        /(?<=\/)\*{1,2}(?=\/|\.\w)|(?<![^\s/])\*\*(?=\/)|(?<![\p{L}\p{N}_])__[a-z0-9]+(?:_[a-z0-9]+)*__(?=\.\w|\()/gu,
+        /(?<=\/)\*{1,2}(?=\/|\.\w)|(?<=\{\/)\*(?=,)|(?<![^\s/])\*\*(?=\/)|(?<![\p{L}\p{N}_])__[a-z0-9]+(?:_[a-z0-9]+)*__(?=\.\w|\()/gu,
       replace: ({ match }) => match[0].replace(/[*_]/g, '\\$&'),
     },
   ],

@@ -108,6 +108,8 @@ function findTitleBlock(lines: string[], first: number): FrontmatterBlock | unde
   // In `%s is a format`, it is text.
   if (!/^%(?:\s|$|\p{Lu}\p{Ll})/u.test(lines[first]!) || (lines[end] ?? '').trim() !== '') return undefined
   const [title = '', authors = '', date = ''] = values.map(value => value.replace(/\*\*|__|[*`]/g, '').trim())
+  if (title + authors + date === '') return undefined
+
   const keys = { title, authors: authors.split(/\s*;\s*/).filter(Boolean), date }
   raw[0] = JSON.stringify(Object.fromEntries(Object.entries(keys).filter(([, value]) => value.length > 0)))
   return { kind: 'YAML', raw: raw.join('\n'), firstLine: first + 1, bodyLine: end + 1 }

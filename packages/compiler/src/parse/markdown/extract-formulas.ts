@@ -15,6 +15,7 @@ import {
   isMarkedFormula,
   isParenthesesFormula,
   isSpacedDollarFormula,
+  leavesTableRow,
   RE_PARAGRAPH_BREAK,
   spansText,
 } from './formula-rules.ts'
@@ -139,7 +140,7 @@ export function parseFormulaAt(text: string, at: number, usesParentheses = false
     const [after = ''] = text.slice(end, end + CONTEXT_LENGTH).split('\n')
     const tex = /^[ \t]*>/.test(before) ? found.tex.replace(/\n[ \t]*>/g, '\n') : found.tex
     const candidate = { tex, before, after, usesParentheses }
-    if (closesInCode(candidate) || isFormula?.(candidate) === false) continue
+    if (closesInCode(candidate) || leavesTableRow(candidate) || isFormula?.(candidate) === false) continue
 
     return {
       // KaTeX needs an environment's delimiters.

@@ -73,6 +73,11 @@ export function closesInCode({ tex, after }: FormulaCandidate): boolean {
   return backtickRuns.length % 2 === 1 && after.includes('`')
 }
 
+/** A table's row is one line. */
+export function leavesTableRow({ tex, before }: FormulaCandidate): boolean {
+  return /^[ \t>]*\| /.test(before) && tex.includes('\n')
+}
+
 function isProseParagraph(paragraph: string): boolean {
   const words = stripCommands(paragraph.replace(RE_GROUP, ' + '))
   if (containsTex(paragraph) || RE_RELATION.test(paragraph)) return RE_FOUR_WORDS.test(words)
@@ -103,6 +108,8 @@ export function isMarkedFormula(candidate: FormulaCandidate): boolean {
 
 /** The dollar is quoted, in brackets or bold, or a shell's `"$@"`, and a word follows. */
 const RE_MENTIONED_DOLLAR = /^[@*?#!]?[)"'”’*,][^$]*\s\p{L}{2}/u
+/** A quote, a table row or a numbered list. */
+const RE_NEXT_BLOCK = /\n[ \t]*(?:[>|]|\d+[.)]) /
 /** The first of two shell variables: `${dir}/` and `$(pwd):`. */
 const RE_SHELL_PREFIX = /^\{\w+\}$|[/:=_.,"-]$/
 
@@ -113,7 +120,8 @@ export function isDollarFormula({ tex, before, after }: FormulaCandidate): boole
   if (/[\\^]/.test(tex)) return true
 
   const isShell = /^[{(]\w/.test(after) && RE_SHELL_PREFIX.test(tex)
-  return !isShell && !isPrice(tex) && !RE_NEXT_ITEM.test(tex) && !RE_MENTIONED_DOLLAR.test(tex)
+  const leavesBlock = RE_NEXT_ITEM.test(tex) || RE_NEXT_BLOCK.test(tex)
+  return !isShell && !isPrice(tex) && !leavesBlock && !RE_MENTIONED_DOLLAR.test(tex)
 }
 
 /** Whether two dollars belong together, rather than to two formulas. Only `\text{…}` can have dollars in it. */
@@ -131,12 +139,20 @@ function isExpression(tex: string): boolean {
   return hasMath && !isProse(tex) && !tex.includes('://')
 }
 
+const RE_WORD_END = /[a-z\d\]]$/i
+const RE_OPERAND = /[\p{L}\p{N}]/u
+/** What follows the dollar of `$(pwd)`, `${dir}`, `$#` or `$@`. */
+const RE_SHELL_EXPANSION = /^(?:[({]\w|[#@])/
+
 /** With spaces inside the dollars, as in KaTeX's examples. "$ 5 or $ 10" and two shell prompts are text. */
-export function isSpacedDollarFormula({ tex }: FormulaCandidate): boolean {
-  return isExpression(tex) && (RE_COMMAND.test(tex) || !(tex.includes('$') || RE_CLOSES_OWN_LINE.test(tex)))
+export function isSpacedDollarFormula({ tex, before, after }: FormulaCandidate): boolean {
+  if (!isExpression(tex)) return false
+  if (RE_COMMAND.test(tex)) return true
+
+  const isCurrencyOrShell = RE_WORD_END.test(before) || RE_SHELL_EXPANSION.test(after)
+  return !isCurrencyOrShell && RE_OPERAND.test(tex) && !/[$`]/.test(tex) && !RE_CLOSES_OWN_LINE.test(tex)
 }
 
-const RE_WORD_END = /[a-z\d\]]$/i
 /** `\[1\]` and `\[a\]` are labels, even on a line of their own. */
 const RE_LABEL = /^(?:[a-z]|[\d ,.-]+)$/i
 

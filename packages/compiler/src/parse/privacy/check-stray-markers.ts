@@ -3,7 +3,7 @@ import type { DialectSelection } from '../dialects/select-dialects.ts'
 import type { HiddenSpan } from '../scanner/spans.ts'
 import type { SourceWarning } from './context.ts'
 import { isDialect } from '../dialects/registry.ts'
-import { RE_LINE_CONTENT, readSpan } from '../scanner/spans.ts'
+import { MASK, RE_LINE_CONTENT, readSpan } from '../scanner/spans.ts'
 
 type MarkedSpan = HiddenSpan & { marker: string }
 
@@ -80,11 +80,13 @@ function readPlacement(text: string, { start, end, marker }: MarkedSpan): Placem
     .at(-1)!
   const [afterOpening = ''] = text.slice(start + marker.length, start + CONTEXT_LENGTH).split('\n')
   const startsLine = RE_BLOCK_START.test(before)
+  const closesInCode = text[end - 1] === MASK
+  const goesOn = closesInCode || RE_CONTINUATION.test(text.slice(end, end + CONTEXT_LENGTH))
 
   return {
     startsLine,
     opensInSentence: !startsLine && !RE_BOUNDARY.test(before.trimEnd()),
-    closesInSentence: RE_LINE_CONTENT.test(afterOpening) && RE_CONTINUATION.test(text.slice(end, end + CONTEXT_LENGTH)),
+    closesInSentence: RE_LINE_CONTENT.test(afterOpening) && goesOn,
   }
 }
 

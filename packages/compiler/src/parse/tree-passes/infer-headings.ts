@@ -7,6 +7,8 @@ import { countWords } from '../../text/prose/terms.ts'
 
 const MAX_HEADING_LENGTH = 60
 const RE_SENTENCE = /[.!:;,…。！：][\])"'”»]?$/u
+/** A heading would lose the end of `White is {#fff}`. */
+const RE_ENDS_LIKE_ID = /\{ ?#[^{}]*\}$/
 
 /** Such a directive applies from heading to heading, so the headings decide what is private. */
 const RE_HIDES_SECTION = /<!--\s*slides?\s*:(?!\s*(?:this|hide[ -](?:start|end))\b)[^>]*\b(?:hide|skip|text)\b/i
@@ -16,9 +18,8 @@ const MAX_WORDS_ABOVE_LOWERCASE = 3
 type BlockTest = (block: RootContent) => boolean
 
 function isHeadingText(line: string): boolean {
-  return (
-    line.length <= MAX_HEADING_LENGTH && !line.includes('\n') && !RE_SENTENCE.test(line) && !isPlainTextFormula(line)
-  )
+  const isShort = line.length <= MAX_HEADING_LENGTH && !line.includes('\n')
+  return isShort && !RE_SENTENCE.test(line) && !RE_ENDS_LIKE_ID.test(line) && !isPlainTextFormula(line)
 }
 
 /** A single line, plain or fully bold, that is not a sentence. */

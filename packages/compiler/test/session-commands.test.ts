@@ -7,6 +7,7 @@ it.each([
   ['console', '$ kubectl get nodes\nNAME   AGE\nnode   3d\n\n$ ls\na\n$', 'kubectl get nodes\nls'],
   ['bash', '# List them\n$ ls # all\na\n# remove the rest\n$ rm b', 'ls # all\nrm b'],
   ['console', '  $ ls\n  a', 'ls'],
+  ['console', '$ echo $((1<<n))\n4\n$ ls', 'echo $((1<<n))\nls'],
   ['console', '(env) jo@box:~/a$ pip list\nrich\n[root@box ~]# id\nuid=0\njo@box:~$', 'pip list\nid'],
   ['console', 'bash-5.2# ls\na\n/ # id\nuid=0', 'ls\nid'],
   ['zsh', '% ls\na\n% pwd\n/', 'ls\npwd'],

@@ -128,7 +128,9 @@ function findContainerLines(lines: string[], isCode: CodeLineTest): Set<number> 
  * HTML.
  */
 export function rewriteInline(text: string, { dialects, collected, privateIds }: BodyContext): string {
-  const inlineRules = dialects.syntaxes.flatMap(({ inline = [] }) => inline)
+  const inlineRules = dialects.syntaxes
+    .flatMap(({ inline = [] }) => inline)
+    .filter(({ requires }) => requires?.test(text) ?? true)
   const found = inlineRules.flatMap(({ pattern, replace }) =>
     [...text.matchAll(pattern)].map(match => ({ match, replace })),
   )

@@ -1,5 +1,5 @@
 import type { Dialect, InlineRule } from './dialect.ts'
-import { FORMULA_END, FORMULA_LINE, FORMULA_START } from '../../model/sentinel-characters.ts'
+import { FIGURE_REFERENCE, FORMULA_END, FORMULA_LINE, FORMULA_START, ID_END } from '../../model/sentinel-characters.ts'
 import { THEOREM_PREFIXES } from '../../model/theorem-kinds.ts'
 
 /** Cross-reference prefixes of Quarto and pandoc-crossref: `fig-map`, `sec:intro`. */
@@ -41,7 +41,7 @@ function formatReference(name: string, titlesById: Map<string, string>): string 
  * @param kinds alternatives for a pattern
  * @param format returns undefined for an ordinary reference
  */
-export function createReferenceRule(
+function createReferenceRule(
   kinds: string,
   format?: (id: string, titlesById: Map<string, string>) => string | undefined,
 ): InlineRule {
@@ -56,13 +56,10 @@ export function createReferenceRule(
   }
 }
 
-let lastResult = { text: '', hasCitations: false }
-
-/** Whether the text has citations; otherwise `@name` is a mention. Cached, because it is called for every match. */
-function hasCitations(text: string): boolean {
-  if (lastResult.text !== text) lastResult = { text, hasCitations: /\[[^[\]\n]*@\w/.test(text) }
-  return lastResult.hasCitations
-}
+/** `numberFigures` resolves these. */
+export const figureReferences: InlineRule = createReferenceRule('fig|tbl', (id, titles) =>
+  titles.has(id) ? undefined : `${FIGURE_REFERENCE}${id}${ID_END}`,
+)
 
 /** Cross-references of Quarto and pandoc-crossref, and citations without a bibliography, which show their keys. */
 export const crossReferences: Dialect = {
@@ -78,6 +75,7 @@ export const crossReferences: Dialect = {
     ],
   },
   inline: [
+    figureReferences,
     createReferenceRule(KINDS),
     {
       pattern: RE_TEX_REFERENCE,
@@ -98,7 +96,9 @@ export const crossReferences: Dialect = {
     },
     {
       pattern: /(?<![\w@./\\[;-])@([a-z]\w*(?:18|19|20)\d\d[a-z]?)\b(?![^[\]\n]{0,200}\])/gi,
-      replace: ({ match: [, key], text }) => (hasCitations(text) ? key : undefined),
+      // Without citations in brackets, it is a mention.
+      requires: /\[[^[\]\n]*@\w/,
+      replace: ({ match: [, key] }) => key,
     },
     { pattern: new RegExp(`${FORMULA_ID}|${FORMULA_LABEL}`, 'gm'), replace: () => '' },
   ],

@@ -83,6 +83,8 @@ export interface LineContext {
  */
 export interface InlineRule {
   pattern: RegExp
+  /** The rule applies only if this matches somewhere in the text. */
+  requires?: RegExp
   replace: (found: InlineMatch) => string | DelimiterReplacement | TextEdit | undefined
 }
 

@@ -1,6 +1,6 @@
 import type { Syntax } from './dialect.ts'
-import { FIGURE_ID, FIGURE_REFERENCE, ID_END } from '../../model/sentinel-characters.ts'
-import { createReferenceRule } from './cross-references.ts'
+import { FIGURE_ID, ID_END, INCLUDE_START } from '../../model/sentinel-characters.ts'
+import { figureReferences } from './cross-references.ts'
 import { convertAttributeList } from './shared/image-options.ts'
 import { ATTRIBUTES_START, canReadAttributes } from './shared/link-attributes.ts'
 
@@ -21,6 +21,7 @@ export const figures: Syntax = {
         return { start: altEnd, end: altEnd, replacement: `${FIGURE_ID}${id}${ID_END}` }
       },
     },
-    createReferenceRule('fig|tbl', (id, titles) => (titles.has(id) ? undefined : `${FIGURE_REFERENCE}${id}${ID_END}`)),
+    // Without any ID, or an include that may have one, it is a mention.
+    { ...figureReferences, requires: new RegExp(`#(?:fig|tbl)[-:]|${INCLUDE_START}`) },
   ],
 }

@@ -22,7 +22,11 @@ function convertLatexLine(line: string): string | undefined {
 /** Raw LaTeX lines in Markdown, as Pandoc accepts them. */
 export const latex: Dialect = {
   name: 'latex',
-  selectors: { markup: [RE_LAYOUT_COMMAND, RE_ITEM, RE_ENVIRONMENT].map(pattern => new RegExp(pattern, 'm')) },
+  selectors: {
+    markup: [RE_LAYOUT_COMMAND, RE_ENVIRONMENT, /^[ \t]*\\item\b.*\n+[ \t]*\\item\b/].map(
+      pattern => new RegExp(pattern, 'm'),
+    ),
+  },
   extends: [crossReferences],
   line: ({ line }) => convertLatexLine(line) ?? (RE_LAYOUT_COMMAND.test(line) ? '' : undefined),
 }

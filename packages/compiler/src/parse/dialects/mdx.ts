@@ -25,7 +25,7 @@ export const mdx: Dialect = {
       // A component, or a file of the site.
       /(?<=^|\n\n)import (?:\{\s*)?[A-Z][\w\s,{}]{0,500} from ["'][^"'\n]+["'];?[ \t]*(?:\n(?:\n|import |$)|$)/,
       /(?<=^|\n\n)import [^\n"']{0,200}["'](?:@site|@theme|[.@~]{1,2})\/[^"'\n]+["'];?[ \t]*(?:\n(?:\n|import |$)|$)/,
-      /(?<=^|\n\n)export const (?:[A-Z]\w*|meta\w*|toc) = [({[]/,
+      /(?<=^|\n\n)export const \w+ = ["'`({[]/,
     ],
   },
   extends: [directives, github],

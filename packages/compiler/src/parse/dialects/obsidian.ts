@@ -9,6 +9,7 @@ import { looseEmphasis } from './loose-emphasis.ts'
 import { inlineFootnotes } from './pandoc/inline-footnotes.ts'
 import { collectInclude } from './shared/collected-content.ts'
 import { isAloneOnLine } from './shared/lines.ts'
+import { siteTemplates } from './site-templates.ts'
 
 const RE_IMAGE = /\.(?:png|jpe?g|gif|svg|webp|avif)$/i
 
@@ -31,7 +32,7 @@ export const obsidian: Dialect = {
       /[ \t]\^(?=[a-z]*\d)(?=\d*[a-z])[a-z\d]{6}$/m,
     ],
   },
-  extends: [admonitionFences, github, highlights, inlineFootnotes, looseEmphasis],
+  extends: [admonitionFences, github, highlights, inlineFootnotes, looseEmphasis, siteTemplates],
   inline: [
     { pattern: /(?<!\[)(!?)\[\[([^[\]\n|*]+?)(?:\\?\|([^[\]\n]*))?\]\](?![([{:])/g, replace: convertWikiLink },
     // Block IDs.

@@ -36,6 +36,7 @@ interface MarkupFinder {
 
 /** The scanner takes an admonition's indented content for text, but Markdown doesn't. */
 const RE_INDENTED_COMMENT = /^(?: {4}|\t).*<!--/m
+const RE_HIDDEN_ELEMENT = /<[a-z][^<>]{0,500}(?:hidden|none)\b|<template/i
 
 export function selectDialects(split: SelectSource, options: SelectOptions): DialectSelection {
   const declared = split.meta.dialects
@@ -72,7 +73,7 @@ function hasCommentInCode(text: string): boolean {
   return scanSource(text).code.blocks.some(({ start, end }) => {
     const code = text.slice(start, end)
     const { html, hidden } = findComments(code, code)
-    return html.length > 0 || hidden.length > 0
+    return html.length > 0 || hidden.length > 0 || RE_HIDDEN_ELEMENT.test(code)
   })
 }
 

@@ -268,7 +268,7 @@ export const siteTemplates: Dialect = {
       /\{\{-?\s*\w+\(\s*(?:\w+=|["'][^\n]{0,200}\)\s*\}\})/,
       // Liquid. Inside a sentence, other tags may be its subject.
       /^[ \t>]*\{%-?[ \t]*\w+\b(?:[^\n]*%\}[ \t]*$|[^\n"']*["']|[ \t]*$)/m,
-      /\{%-?\s*(?:end\w+\s*-?%\}|(?:link|post_url|post_link|asset_\w+|include|cite|data)\s)/,
+      /\{%-?\s*(?:end(?!if|for|unless|case|block|with|macro)\w+\s*-?%\}|(?:link|post_url|post_link|asset_\w+|include|cite|data)\s)/,
       /\{\{-?\s*(?:(?:site|page)\.\w|["'][^{}\n]*\|\s*(?:\w*url|prepend)\b)/,
       /^[ \t]*\{\{(?:#\w+ [^\n]*|-? ?end -?)\}\}[ \t]*$/m,
       new RegExp(RE_UNKNOWN, 'm'),

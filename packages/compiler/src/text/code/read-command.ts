@@ -54,7 +54,8 @@ function findLastLine(lines: string[], start: number, prompt: Prompt, lastLines:
       })
       .trim()
     depth += (bare.match(RE_BLOCK_START)?.length ?? 0) - (bare.match(RE_BLOCK_END)?.length ?? 0)
-    if (bare.includes('<<')) marker = RE_HERE_DOCUMENT.exec(text)?.[1]
+    // In `$((1<<n))`, it is a shift.
+    if (bare.replaceAll(/\(\([^()]*\)\)/g, '').includes('<<')) marker = RE_HERE_DOCUMENT.exec(text)?.[1]
 
     if (RE_OPEN_END.test(bare.replace(/`[^`]+`/g, '_'))) {
       if (certain === index) certain++

@@ -1,4 +1,5 @@
 /** Every character that CommonMark and GFM show must be in the reading view, unless a diagnostic names its line. */
+import type { DiagnosticCode } from '../src/model/diagnostic-codes.ts'
 import type { ReadingPassage } from '../src/output/reading-view/create-reading-view.ts'
 import type { TextRun } from './commonmark-text.ts'
 import { buildReadingView } from '../src/build-reading-view.ts'
@@ -9,6 +10,9 @@ export interface LostText extends TextRun {
   /** The code of the diagnostic that names the line on which the loss starts. */
   reportedAs?: string
 }
+
+/** These say that text is shown, so they explain no loss. */
+const UNRELATED_CODES: DiagnosticCode[] = ['dialect-not-selected', 'excess-cells']
 
 function getPassageText({ titleHtml, leadHtml, bodyHtml, question = '', choices, answerHtml }: ReadingPassage): string {
   return getHtmlText(titleHtml + leadHtml + bodyHtml) + question + choices.join('') + getHtmlText(answerHtml)
@@ -59,7 +63,8 @@ export function findLostText(source: string, file: string): LostText[] {
   if (groups.length === 0 || findGroups(false).length === 0) return []
 
   const { warnings, notices } = compile(source, { file })
-  const codes = new Map([...notices, ...warnings].map(({ line, code }) => [line, code]))
+  const diagnostics = [...notices, ...warnings].filter(({ code }) => !UNRELATED_CODES.includes(code))
+  const codes = new Map(diagnostics.map(({ line, code }) => [line, code]))
 
   return groups.flatMap(group => {
     let reportedAs: string | undefined

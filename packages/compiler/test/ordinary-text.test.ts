@@ -7,12 +7,10 @@ import { punctuatedArticle } from './punctuated-prose.ts'
 import { scaleRuns } from './sweep.ts'
 
 const TABLE = '| a |\n| - |\n| b |'
-/** These say that text is shown, so they explain no loss. */
-const UNRELATED_CODES = ['dialect-not-selected', 'excess-cells']
 
 function listSilentLosses(source: string): string[] {
   return findLostText(source, 'a.md')
-    .filter(({ reportedAs }) => reportedAs === undefined || UNRELATED_CODES.includes(reportedAs))
+    .filter(({ reportedAs }) => reportedAs === undefined)
     .map(({ line, text }) => `${line}: ${text}`)
 }
 
@@ -72,10 +70,14 @@ describe('the reading view', () => {
     expect(findLostText(source, 'a.md')).toEqual([])
   })
 
-  it('reports a comment that ends in code', () => {
-    expect(findLostText('%%time is a magic, like `%%bash`.', 'a.md')).toMatchObject([
-      { reportedAs: 'ambiguous-comment' },
-    ])
+  it.each([
+    '%%time is a magic, like `%%bash`.',
+    '| Sign | Meaning |\n| - | - |\n| %% | Remainder |\n| %% | Percent |',
+    'Pipe it with |> %% and\n%%',
+  ])('reports the comment in %j', source => {
+    const codes = findLostText(source, 'a.md').map(({ reportedAs }) => reportedAs)
+
+    expect(new Set(codes)).toEqual(new Set(['ambiguous-comment']))
   })
 
   it('keeps the number of a list item that looks like a heading', () => {

@@ -30,7 +30,8 @@ const OTHER_TOOLS_MARKUP: Record<string, RegExp> = {
   'definition': /^.+\n\n?: /m,
   'container': /^::: \S/m,
   'leaf directive': /^::\w+\{/m,
-  'attribute list': /(?:^#+ .*|^)\{\.\w+\}$/m,
+  'attribute list': /^(?:#+ .*|> )?\{\.\w+\}$/m,
+  'MkDocs admonition': /^(?:!!!|\?\?\?) .*\n+ {4}/m,
   'Docsify tip': /(?:^|\n\n)\?> /,
   'table of contents': /^\[TOC\]$/m,
 }

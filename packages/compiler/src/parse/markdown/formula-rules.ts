@@ -150,7 +150,8 @@ export function isSpacedDollarFormula({ tex, before, after }: FormulaCandidate):
   if (RE_COMMAND.test(tex)) return true
 
   const isCurrencyOrShell = RE_WORD_END.test(before) || RE_SHELL_EXPANSION.test(after)
-  return !isCurrencyOrShell && RE_OPERAND.test(tex) && !/[$`]/.test(tex) && !RE_CLOSES_OWN_LINE.test(tex)
+  const isTwoPrompts = RE_CLOSES_OWN_LINE.test(tex) || (tex.includes('\n') && isVariable(tex))
+  return !isCurrencyOrShell && !isTwoPrompts && RE_OPERAND.test(tex) && !/[$`]/.test(tex)
 }
 
 /** `\[1\]` and `\[a\]` are labels, even on a line of their own. */

@@ -30,7 +30,8 @@ const DIALECT_MARKERS: Record<string, RegExp> = {
 const RE_HEADING = /\n[ \t>]*(?:#{1,6}[ \t]|<h[1-6][\s>])|\S[ \t]*\n {0,3}(?:=+|-+)[ \t]*$/m
 const RE_BLOCK_START = /^(?:[ \t>]|(?:[-*+]|\d{1,9}[.)])[ \t])*$/
 /** The end of a sentence, a tag, another comment or a table cell. */
-const RE_BOUNDARY = /(?:[.!?…。！？][)"'”’»*_]{0,3}|[>}|]|%%)$/
+const RE_BOUNDARY = /(?:[.!?…。！？][)"'”’»*_]{0,3}|(?:[\w"'/]|--)>|[}|]|%%)$/
+const RE_TABLE_ROW = /^[ \t>]*\| /
 const RE_CONTINUATION = /^[ \t]*[\p{Ll}\p{Lo}\d,.;:)]/u
 const RE_PARAGRAPH_BREAK = /\n[ \t>]*\n/
 const CONTEXT_LENGTH = 200
@@ -80,12 +81,13 @@ function readPlacement(text: string, { start, end, marker }: MarkedSpan): Placem
     .at(-1)!
   const [afterOpening = ''] = text.slice(start + marker.length, start + CONTEXT_LENGTH).split('\n')
   const startsLine = RE_BLOCK_START.test(before)
+  const leavesCell = RE_TABLE_ROW.test(before) && text.slice(start, end).includes('\n')
   const closesInCode = text[end - 1] === MASK
   const goesOn = closesInCode || RE_CONTINUATION.test(text.slice(end, end + CONTEXT_LENGTH))
 
   return {
     startsLine,
-    opensInSentence: !startsLine && !RE_BOUNDARY.test(before.trimEnd()),
+    opensInSentence: leavesCell || (!startsLine && !RE_BOUNDARY.test(before.trimEnd())),
     closesInSentence: RE_LINE_CONTENT.test(afterOpening) && goesOn,
   }
 }

@@ -65,6 +65,7 @@ describe('the reading view', () => {
     'It costs $2\n> or 5$.',
     '| Key | Price |\n| - | - |\n| $? or ^C | 1 |\n| b | 5$ |',
     'White is {#fff}\n\nBlack is its opposite.',
+    '::: print(a)\n\n::: print(a, b)',
     '## Issues {#1 and #2}\n\nBoth are closed.',
   ])('keeps %j as typed', source => {
     expect(findLostText(source, 'a.md')).toEqual([])

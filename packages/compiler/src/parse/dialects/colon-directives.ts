@@ -18,7 +18,9 @@ const RE_PANE = /^\W*(?:column|col|tab-item|tab|card|grid-item-card)\b/i
 export const containers: Dialect = {
   name: 'containers',
   selectors: {
-    markup: [/^[ \t>]*:{3,}[ \t]*(?:[{a-z][^\n]*\n[\s\S]{0,20000}?^[ \t>]*:{3}|\{|(?:note|tip|info|warning)\b)/im],
+    markup: [
+      /^[ \t>]*:{3,}[ \t]*(?:[{a-z][^\n]*\n[\s\S]{0,20000}?^[ \t>]*:{3,}[ \t]*$|\{|(?:note|tip|info|warning)\b)/im,
+    ],
   },
   line: convertContainerDirective,
 }

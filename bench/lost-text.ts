@@ -2,7 +2,7 @@
 import { globSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import process from 'node:process'
-import { ArticleError, readArticle } from '../packages/compiler/index.ts'
+import { ArticleError, readArticle } from '#compiler'
 import { findLostText } from '../packages/compiler/test/find-lost-text.ts'
 
 type Outcome = 'complete' | 'reported' | 'refused' | 'dialect' | 'lost'

@@ -28,7 +28,7 @@ export const obsidian: Dialect = {
       /^[ \t>]*>[ \t]*\[!(?:\w+\][+-]|(?:abstract|summary|info|todo|question|success|example|quote)\])/im,
       // A task in progress, Dataview's fields, and a block ID.
       /^[ \t]*- \[\/\] /m,
-      /\[\p{L}[\p{L} -]{0,30}:: [^[\]\n]+\]|^\p{L}[\p{L} -]{0,30}:: [^\n]+\n\p{L}[\p{L} -]{0,30}:: /mu,
+      /\[\p{L}[\p{L} -]{0,30}:: [^[\]\n]+\]|^\p{Lu}[\p{L}-]{0,30}:: [^\n]+\n\p{Lu}[\p{L}-]{0,30}:: /mu,
       /[ \t]\^(?=[a-z]*\d)(?=\d*[a-z])[a-z\d]{6}$/m,
     ],
   },

@@ -1,8 +1,7 @@
 /** Beamer lectures, from the `.tex` file to the slides. Private text starts with `ZQ`. */
 import { strToU8 } from 'fflate'
 import { describe, expect, it } from 'vitest'
-import { compile } from '#compiler'
-import { toPlainText } from '../../compiler/src/model/nodes.ts'
+import { compile, toPlainText } from '#compiler'
 import { hasPandoc } from '../../formats/test/converters/helpers.ts'
 import { importDocument } from '../src/import/import-document.ts'
 

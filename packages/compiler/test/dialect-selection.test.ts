@@ -165,6 +165,13 @@ describe('selectors', () => {
     })
   })
 
+  it('a speaker note has its own, which change no public text', () => {
+    const { text, markdown } = read('See [[Toads]]. <!-- note: First.\n\nShow [[Newts|the newts]].\n\n-->')
+
+    expect(text).toBe('See [[Toads]].')
+    expect(markdown).toContain('Show the newts.')
+  })
+
   it('an included file has the article’s dialects, and its own', () => {
     const files = { 'part.md': 'See [[Toads]] :tada:' }
 

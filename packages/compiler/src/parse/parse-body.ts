@@ -17,6 +17,7 @@ import {
   rewriteTags,
 } from './dialects/apply-dialect-rules.ts'
 import { reportUnselectedDialects } from './dialects/report-unselected.ts'
+import { selectDialects } from './dialects/select-dialects.ts'
 import { createCollectedContent } from './dialects/shared/collected-content.ts'
 import { convertSlidevPages } from './dialects/slidev.ts'
 import { resolveIncludes, stripDanglingReferences } from './includes/resolve-includes.ts'
@@ -149,7 +150,10 @@ function insertSpeakerNotes(blocks: RootContent[], context: TreeContext): RootCo
 
   const offsets = getLineOffsets(context.text.split('\n'))
   const nodes = notes.map(({ text, line }) => {
-    const { tree } = context.readBody(text, { ...context, bodyLine: toArticleLine(line, context), isNote: true })
+    const bodyLine = toArticleLine(line, context)
+    // Markup inside a comment has selected nothing yet.
+    const dialects = selectDialects({ meta: {}, body: text, bodyLine }, { file: '', inherited: context.dialects })
+    const { tree } = context.readBody(text, { ...context, dialects, bodyLine, isNote: true })
     return createNoteNode(tree, { line: line + 1, column: 1, offset: offsets[line]! })
   })
   return insertNoteNodes(blocks, nodes)

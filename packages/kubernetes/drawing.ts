@@ -12,11 +12,16 @@ export type { NodeInput, NodeQuestion, PodInput } from '#components/questions'
 export type { ActorName, SymbolName } from '#diagrams/symbols'
 export {
   createLabel,
+  drawBoardTab,
+  drawCard,
   drawClue,
   drawHeader,
+  drawLoop,
   drawLoopArc,
   drawNoticeBoard,
+  drawRobot,
   drawServiceBox,
+  drawSleep,
   drawStopwatch,
   drawStripLabel,
   drawSuccessBadge,

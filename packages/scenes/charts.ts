@@ -1,4 +1,6 @@
 /** The canvas, motions and shared parts of charts. */
+export type { CardStatus, CardStyle, PodState } from './src/draw/charts/board-cards.ts'
+export { drawCard, drawPin, drawPod, drawPodCard, getCardFace, READY } from './src/draw/charts/board-cards.ts'
 export type { ChartCanvas, LabelStyle } from './src/draw/charts/chart-builder.ts'
 export {
   centreLabel,
@@ -8,7 +10,10 @@ export {
   drawComponentBox,
   drawPodHexagon,
   drawStackedName,
+  drawText,
   fillBox,
+  getCentre,
+  getSquare,
   HIGHLIGHT,
   measureLabel,
   wrapText,
@@ -35,9 +40,11 @@ export {
   TRIP,
   wipe,
 } from './src/draw/charts/motion-presets.ts'
-export { drawHeader, drawNoticeBoard } from './src/draw/charts/notice-board.ts'
+export { drawBoardTab, drawHeader, drawNoticeBoard, TAB_HEIGHT } from './src/draw/charts/notice-board.ts'
 export type { Table } from './src/draw/charts/output-table.ts'
 export { formatTable } from './src/draw/charts/output-table.ts'
+export type { LoopState } from './src/draw/charts/robot.ts'
+export { drawLoop, drawRobot, drawSleep } from './src/draw/charts/robot.ts'
 export { drawStopwatch } from './src/draw/charts/stopwatch.ts'
 export { drawUnreadyPod } from './src/draw/charts/unready-pod.ts'
 export {

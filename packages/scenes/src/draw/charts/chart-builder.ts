@@ -77,6 +77,15 @@ export function createBox(x: number, y: number, w: number, h: number): Box {
   return { x: round(x), y: round(y), w: round(Math.max(w, 1)), h: round(Math.max(h, 1)) }
 }
 
+export const getCentre = ({ x, y, w, h }: Box): Point => [round(x + w / 2), round(y + h / 2)]
+
+export const getSquare = ([x, y]: Point, radius: number): Box => ({
+  x: x - radius,
+  y: y - radius,
+  w: 2 * radius,
+  h: 2 * radius,
+})
+
 export function fillBox({ x, y, w, h }: Box, style: RectStyle): Shape {
   return createRect(x, y, w, h, style)
 }
@@ -143,6 +152,18 @@ export function wrapText(text: string, maxWidth: number, style: LabelStyle): str
 export function centreLabel({ x, y, w, h }: Box, text: string, style: LabelStyle = {}): Shape {
   const baseline = y + h / 2 + (style.size ?? LABEL_SIZE) * BASELINE_OFFSET
   return createLabel(x + w / 2, baseline, text, { anchor: 'middle', maxWidth: w - 2 * LABEL_PADDING, ...style })
+}
+
+/** Bold text in the middle of a box, wrapped to its width. */
+export function drawText(box: Box, text: string, labelStyle: LabelStyle = {}): Shape[] {
+  const style = { size: 22, weight: 700, ...labelStyle }
+  const lines = text.split('\n').flatMap(line => wrapText(line, box.w, style))
+  const height = 1.2 * style.size
+  const top = box.y + (box.h - lines.length * height) / 2
+
+  return lines.map((line, row) =>
+    centreLabel({ ...box, y: top + row * height, h: height }, line, { ...style, maxWidth: box.w }),
+  )
 }
 
 /** A component's box: tinted when idle, solid when it acts. Returns the colour for its contents too. */

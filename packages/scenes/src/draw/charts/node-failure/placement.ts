@@ -4,14 +4,15 @@ import type { Shape } from '../../shapes.ts'
 import type { FailureStep } from './step.ts'
 import { dim } from '../../jars/draw-jar.ts'
 import { getColour, served, soft } from '../../shapes.ts'
-import { createLabel, HIGHLIGHT, measureLabel } from '../chart-builder.ts'
+import { drawPod, drawPodCard, READY } from '../board-cards.ts'
+import { createLabel, getCentre, HIGHLIGHT, measureLabel } from '../chart-builder.ts'
 import { CHANGE, fadeIn, LEAD, popIn } from '../motion-presets.ts'
 import { ARROW_MS } from '../routes.ts'
 import { addActor, addMessage } from './arrows.ts'
-import { addBoard, addCard, drawPod, drawPodCard, READY } from './cards.ts'
+import { addBoard, addCard } from './cards.ts'
 import { drawPendingCard } from './eviction.ts'
 import { addClue, addMachine, drawMachine, drawRays } from './shared-parts.ts'
-import { getCentre, MOVED, MOVING } from './step.ts'
+import { MOVED, MOVING } from './step.ts'
 
 /** In ms, from one node's verdict to the next. */
 const VERDICT_MS = 300

@@ -7,12 +7,12 @@ import type { StopwatchReading } from '../stopwatch.ts'
 import type { FailureStep } from './step.ts'
 import { drawJar } from '../../jars/draw-jar.ts'
 import { createPath, red } from '../../shapes.ts'
-import { wrapText } from '../chart-builder.ts'
+import { getCentre, wrapText } from '../chart-builder.ts'
 import { drawClue } from '../clue-note.ts'
 import { count, createOverlay, fadeIn, popIn, slideIn } from '../motion-presets.ts'
 import { drawStopwatchCase, drawStopwatchDial } from '../stopwatch.ts'
 import { getWheelPoint } from '../wheel.ts'
-import { getCentre, MOVING, zoom } from './step.ts'
+import { MOVING, zoom } from './step.ts'
 
 interface StopwatchRun {
   read: (seconds: number) => StopwatchReading

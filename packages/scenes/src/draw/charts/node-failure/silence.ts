@@ -1,19 +1,20 @@
 /** What the cluster believes about a node, above what is true. */
 import type { Motion, Tween } from '../../drawing-pieces.ts'
 import type { Box, Shape } from '../../shapes.ts'
+import type { CardStyle } from '../board-cards.ts'
 import type { StopwatchReading } from '../stopwatch.ts'
-import type { CardStyle } from './cards.ts'
 import type { FailureStep } from './step.ts'
 import { createCross, createPath, edge, getColour, ink, paper, raised, red, served, soft } from '../../shapes.ts'
-import { centreLabel, createBox, fillBox, measureLabel } from '../chart-builder.ts'
+import { drawCard, drawPod, drawPodCard, getCardFace, READY } from '../board-cards.ts'
+import { centreLabel, createBox, fillBox, getCentre, getSquare, measureLabel } from '../chart-builder.ts'
 import { CHANGE, createOverlay, fadeIn, LEAD, popIn, TRIP, wipe } from '../motion-presets.ts'
-import { drawHeader } from '../notice-board.ts'
+import { drawHeader, TAB_HEIGHT } from '../notice-board.ts'
 import { drawRoute, getRouteBox } from '../routes.ts'
 import { drawSuccessBadge, drawTraffic } from '../visitors.ts'
 import { addMessage } from './arrows.ts'
-import { addBoard, drawCard, drawPod, drawPodCard, getCardFace, READY, TAB_HEIGHT } from './cards.ts'
+import { addBoard } from './cards.ts'
 import { addMachine, addStopwatch, drawMachine } from './shared-parts.ts'
-import { addText, formatSeconds, getCentre, getSquare } from './step.ts'
+import { addText, formatSeconds } from './step.ts'
 
 const BEAT_COUNT = 3
 /** In ms: from one heartbeat to the next, and the wait after the power cut. */

@@ -1,13 +1,11 @@
 /** What the pictures of a node failure share: the step, its timing, and text. Times are in ms from the click. */
-import type { Point } from '#base/geometry'
 import type { NodeFailureChart } from '../../../frames/chart-types.ts'
 import type { Motion, Tween } from '../../drawing-pieces.ts'
 import type { Localized } from '../../localize.ts'
-import type { Box, Shape } from '../../shapes.ts'
+import type { Box } from '../../shapes.ts'
 import type { ChartCanvas, LabelStyle } from '../chart-builder.ts'
 import type { FailureLayout } from './layout.ts'
-import { round } from '../../shapes.ts'
-import { centreLabel, wrapText } from '../chart-builder.ts'
+import { drawText, getCentre } from '../chart-builder.ts'
 import { CHANGE, TRIP } from '../motion-presets.ts'
 
 export interface FailureStep {
@@ -24,15 +22,6 @@ export interface FailureStep {
 export const MOVING = CHANGE
 export const MOVED = MOVING + TRIP
 
-export const getCentre = ({ x, y, w, h }: Box): Point => [round(x + w / 2), round(y + h / 2)]
-
-export const getSquare = ([x, y]: Point, radius: number): Box => ({
-  x: x - radius,
-  y: y - radius,
-  w: 2 * radius,
-  h: 2 * radius,
-})
-
 /** Moves and scales a part from where it was, without stretching it. */
 export function zoom(from: Box, to: Box): Tween {
   const [fromX, fromY] = getCentre(from)
@@ -40,18 +29,6 @@ export function zoom(from: Box, to: Box): Tween {
   const scale = Math.min(from.w / to.w, from.h / to.h).toFixed(2)
 
   return ['transform', `translate(${fromX - x}px, ${fromY - y}px) scale(${scale})`, 'none', MOVING, MOVED]
-}
-
-/** Bold text in the middle of a box, wrapped to its width. */
-export function drawText(box: Box, text: string, labelStyle: LabelStyle = {}): Shape[] {
-  const style = { size: 22, weight: 700, ...labelStyle }
-  const lines = text.split('\n').flatMap(line => wrapText(line, box.w, style))
-  const height = 1.2 * style.size
-  const top = box.y + (box.h - lines.length * height) / 2
-
-  return lines.map((line, row) =>
-    centreLabel({ ...box, y: top + row * height, h: height }, line, { ...style, maxWidth: box.w }),
-  )
 }
 
 export function addText(

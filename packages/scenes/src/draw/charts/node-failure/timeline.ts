@@ -3,11 +3,20 @@ import type { Point } from '#base/geometry'
 import type { Box, Shape } from '../../shapes.ts'
 import type { FailureStep } from './step.ts'
 import { createCross, createPath, getColour, red, round, served, soft } from '../../shapes.ts'
-import { centreLabel, createBox, createLabel, fillBox, HIGHLIGHT, measureLabel } from '../chart-builder.ts'
+import { drawPod } from '../board-cards.ts'
+import {
+  centreLabel,
+  createBox,
+  createLabel,
+  drawText,
+  fillBox,
+  getSquare,
+  HIGHLIGHT,
+  measureLabel,
+} from '../chart-builder.ts'
 import { CHANGE, fadeIn, LEAD, popIn, wipe } from '../motion-presets.ts'
 import { drawStopwatch } from '../stopwatch.ts'
-import { drawPod } from './cards.ts'
-import { addText, drawText, formatSeconds, getSquare } from './step.ts'
+import { addText, formatSeconds } from './step.ts'
 
 interface Phase {
   key: string

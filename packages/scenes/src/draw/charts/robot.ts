@@ -1,0 +1,71 @@
+/** A robot stands for a control loop. */
+import type { Point } from '#base/geometry'
+import type { Writer } from '../../frames/program-by-writer.ts'
+import type { Box, Shape } from '../shapes.ts'
+import { createPath, createSymbol, faint, getActorId, getColour, raised, round, soft } from '../shapes.ts'
+import { createBox, createLabel, drawComponentBox, fillBox, getSquare, measureLabel } from './chart-builder.ts'
+
+/** `idle` is grey, `acting` is filled and shows its robot, and `done` is tinted. */
+export type LoopState = 'idle' | 'acting' | 'done'
+
+/** The robot is as wide as it is high, on a grid of this many units. */
+const GRID = 60
+
+/** Draws a silhouette that stands on `foot`, and returns the square in which its face goes. */
+export function drawRobot([x, y]: Point, size: number, fill: string): { shapes: Shape[]; face: Box } {
+  const scale = (units: number) => round((units * size) / GRID)
+  const toBox = (left: number, top: number, w: number, h: number) =>
+    createBox(x + scale(left), y - size + scale(top), scale(w), scale(h))
+  const corner = scale(11)
+  const shoulders = `M${round(x - scale(27))} ${y}q0 ${-corner} ${corner} ${-corner}h${scale(32)}q${corner} 0 ${corner} ${corner}z`
+
+  const shapes = [
+    // The antenna, the neck, the ears and the head.
+    fillBox(toBox(-2.5, 0, 5, 20), { r: scale(2.5), fill }),
+    fillBox(toBox(-6, 40, 12, 12), { r: 0, fill }),
+    fillBox(toBox(-27, 24, 54, 6), { r: scale(3), fill }),
+    fillBox(toBox(-21, 10, 42, 34), { r: scale(9), fill }),
+    createPath(shoulders, { fill }),
+  ]
+  return { shapes, face: toBox(-13, 14, 26, 26) }
+}
+
+/** In px. */
+const LOOP = { padding: 8, maxRobot: 50, symbol: 26, gap: 5, fontSize: 21, lineHeight: 1.08 }
+
+/** A loop's box, with its name in one or two lines beside its robot or its symbol. */
+export function drawLoop(program: Writer, box: Box, lines: readonly string[], state: LoopState): Shape[] {
+  const { shape, colour } =
+    state === 'idle'
+      ? { shape: fillBox(box, { r: 10, fill: raised, stroke: faint, width: 1.5 }), colour: soft }
+      : drawComponentBox(program, box, state === 'acting')
+
+  const size = Math.min(LOOP.maxRobot, box.h - 4)
+  const maxWidth = box.w - size - LOOP.gap - 2 * LOOP.padding
+  const style = { size: LOOP.fontSize, weight: state === 'idle' ? 600 : 700, fill: colour, maxWidth }
+  const textWidth = Math.min(maxWidth, Math.max(...lines.map(line => measureLabel(line, style))))
+  const left = box.x + (box.w - size - LOOP.gap - textWidth) / 2
+
+  const middle = box.y + box.h / 2
+  const labels = lines.map((line, row) => {
+    const offset = (row - (lines.length - 1) / 2) * LOOP.lineHeight + 0.36
+    return createLabel(left + size + LOOP.gap, middle + offset * LOOP.fontSize, line, style)
+  })
+
+  const symbol = getActorId(program)
+  if (state !== 'acting') {
+    const { x, y, w } = getSquare([round(left + size / 2), round(middle)], LOOP.symbol / 2)
+    return [shape, createSymbol(symbol, x, y, w, colour), ...labels]
+  }
+
+  const { shapes, face } = drawRobot([round(left + size / 2), round(middle + size / 2 + 2)], size, colour)
+  return [shape, ...shapes, createSymbol(symbol, face.x, face.y, face.w, getColour(program)), ...labels]
+}
+
+/** The "zZ" of something that sleeps. The point is its lower left corner. */
+export function drawSleep([x, y]: Point, size = 26, fill: string = soft): Shape[] {
+  return [
+    createLabel(x, y, 'z', { size: Math.round(0.75 * size), weight: 750, fill }),
+    createLabel(x + 0.45 * size, y - 0.3 * size, 'Z', { size, weight: 750, fill }),
+  ]
+}

@@ -266,6 +266,8 @@ export const siteTemplates: Dialect = {
       // Hugo, and Zola or MDN.
       /\{\{[<%]-?\s*[\w/][^\n]{0,500}?(?:[>%]\}\}|=")|\{\{[<%]\s*\w+\s*\n/,
       /\{\{-?\s*\w+\(\s*(?:\w+=|["'][^\n]{0,200}\)\s*\}\})/,
+      // A comment that ends inside code, where the scanner doesn't look.
+      /\{\{\/\*/,
       // Liquid. Inside a sentence, other tags may be its subject.
       /^[ \t>]*\{%-?[ \t]*\w+\b(?:[^\n]*%\}[ \t]*$|[^\n"']*["']|[ \t]*$)/m,
       /\{%-?\s*(?:end(?!if|for|unless|case|block|with|macro)\w+\s*-?%\}|(?:link|post_url|post_link|asset_\w+|include|cite|data)\s)/,

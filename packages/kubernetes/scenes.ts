@@ -12,7 +12,7 @@ export {
   sendAndWait,
 } from '#cluster/apiserver'
 export { checkpoint } from '#cluster/checkpoint'
-export { deleteMachine, getCloud } from '#cluster/cloud'
+export { createMachine, deleteMachine, getCloud, listHealthyNodes } from '#cluster/cloud'
 export type { RaftEntry as LogEntry } from '#cluster/etcd'
 export {
   addEtcdClient,
@@ -43,6 +43,7 @@ export {
   runTo,
   runUntil,
   setLatency,
+  skipTime,
 } from '#cluster/simulation'
 export { defineScene, getShortName, listObjects, observeCluster, sendRequest, withVerb } from '#scene'
 export type {
@@ -65,6 +66,7 @@ export type {
   RolloutChart,
   ServiceRulesChart,
   Text,
+  WriteChainChart,
   Writer,
 } from '#scenes/frames'
 export { getPodLetter, REPLACEMENT_POD_SUFFIX, SHOP_POD_SUFFIXES, WEB_POD_SUFFIXES } from '#scenes/frames'

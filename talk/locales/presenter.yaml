@@ -13,9 +13,7 @@ en:
     replicaset: 'Nobody called this controller: it watches Deployments.'
     pods: So far, A, B and C are only objects in the API server.
     bound: Binding just writes a node’s name on the pod.
-    notified: A kubelet only watches the pods bound to its own node.
     ready: This is the status that kubectl get pods shows you.
-    counted: The status travels back up, again through watches.
     done: Every arrow started or ended at the API server.
   api-request:
     who: The object isn’t even decoded until both checks pass.
@@ -152,9 +150,7 @@ fr:
     replicaset: 'Personne ne l’a appelé : il surveille les Deployments.'
     pods: Pour l’instant, A, B et C ne sont que des objets.
     bound: Affecter, c’est écrire le nom d’un nœud sur le pod.
-    notified: Un kubelet ne surveille que les pods de son nœud.
     ready: C’est ce statut que vous montre kubectl get pods.
-    counted: Le statut remonte, toujours grâce aux watches.
     done: Chaque flèche partait du serveur d’API ou y arrivait.
   api-request:
     who: L’objet n’est décodé qu’après ces deux contrôles.

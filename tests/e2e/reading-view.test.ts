@@ -74,7 +74,7 @@ describe.each(decksToTest)('the reading view in $language', ({ language }) => {
       const scene = page.locator('.passage:has(#deployment-life) .scene')
       await scene.locator('.view-picture').waitFor()
       const readStep = () => scene.locator('li.now').evaluate(item => [...item.parentElement!.children].indexOf(item))
-      expect(await readStep()).toBe(7)
+      expect(await readStep()).toBe(5)
       await scene.locator('.restart').tap()
       const first = await readStep()
       expect(first).toBe(0)

@@ -7,6 +7,7 @@ import etcdWatch from '../../../packages/components/src/watch/etcd-watch.ts'
 import { drawInEnglish, getArrivalTime } from '../../../packages/components/test/chart-timing.ts'
 import { playScene } from '../../../packages/scenes/src/frames/play.ts'
 import { planTweens } from '../../../packages/scenes/src/player/plan-tweens.ts'
+import deploymentLife from '../../../talk/scenes/deployment-life.ts'
 import firstVisit from '../../../talk/scenes/first-visit.ts'
 import nodeLost from '../../../talk/scenes/node-lost.ts'
 import nodeSilent from '../../../talk/scenes/node-silent.ts'
@@ -14,7 +15,7 @@ import replicaSetRollout from '../../../talk/scenes/replicaset-rollout.ts'
 import { sceneVariants } from './all-scenes.ts'
 
 const scenes = [
-  ...[etcdWatch, schedulerDecision, firstVisit, nodeSilent, nodeLost, replicaSetRollout].map(
+  ...[etcdWatch, schedulerDecision, deploymentLife, firstVisit, nodeSilent, nodeLost, replicaSetRollout].map(
     scene => [scene.name, scene as Scene] as const,
   ),
   ...sceneVariants,

@@ -47,8 +47,14 @@ scene:
       heartbeat: heartbeat
       no-power: no power
       silence: of silence
-      answered: Every visitor gets an answer
-      unanswered: '1 visitor in {total, number}: no answer'
+      answered: Every visitor gets an answer
+      unanswered: 'About 1 visitor in {total, number}: no answer'
+      visitors: visitors
+      balancer: load balancer
+      check-passes: 'health check: passes'
+      check-fails: 'health check: fails'
+      other-nodes: other nodes
+      about: about
       not-ready: not ready
       taint: taint
       taint-effect: 'taint: {effect}'
@@ -75,17 +81,17 @@ scene:
       others-answer: '{one} and {other} answer every visitor'
       time: '{hour}:{minute}'
       # What each stage shows, for screen readers.
-      healthy: '{node} sends a heartbeat every {seconds, number} s, which resets a stopwatch. In the API server, {node} and pod {pod} are Ready.'
-      silent: '{node} has no power, and the stopwatch climbs. In the API server, {node} and pod {pod} are still Ready, so one visitor in {total, number} gets no answer.'
+      healthy: '{node} sends a heartbeat every {seconds, number} s, which resets a stopwatch. In the API server, {node} and pod {pod} are Ready. A load balancer shares the visitors among the nodes.'
+      silent: '{node} has no power, and the stopwatch climbs. In the API server, {node} and pod {pod} are still Ready. The load balancer’s health check drops {node}, but the other nodes’ kernel rules still send about one visitor in {total, number} to {pod}, with no answer.'
       tainted: 'After {unknownAt, number} s, the node lifecycle controller marks {node} NotReady, gives it a {effect} taint and marks pod {pod} not ready.'
       endpoints: 'A watch event about pod {pod} reaches the EndpointSlice controller, which marks {pod} not ready in the EndpointSlice. {one} and {other} stay ready.'
-      rules: 'A watch event about the EndpointSlice reaches kube-proxy, which rewrites the kernel rules. Every visitor now goes to {one} or {other}.'
+      rules: 'A watch event about the EndpointSlice reaches kube-proxy, which rewrites the kernel rules. Every visitor from the load balancer now goes to {one} or {other}.'
       tolerated: 'A stopwatch counts down pod {pod}’s toleration of {tolerationSeconds, number} s. The ReplicaSet controller counts {total, number} pods, including {pod}, so none is missing.'
       evicted: 'The stopwatch reaches zero, and the taint-eviction controller evicts pod {pod}, which is now Terminating.'
       created: 'The ReplicaSet controller counts only {one} and {other}. It creates pod {next}, which has no node yet.'
       scheduled: 'A watch event about pod {next} reaches the scheduler. {node} is tainted and {target} has room, so it binds {next} to {target}.'
       running: 'A watch event about pod {next} reaches {target}’s kubelet, which starts {next} and reports it Ready.'
-      repaired: 'A timeline: for {unknownAt, number} s, one visitor in {total, number} gets no answer. For {tolerationSeconds, number} s more, {one} and {other} answer every visitor. Then {next} starts.'
+      repaired: 'A timeline of the load balancer’s visitors: for about {unknownAt, number} s, about one in {total, number} gets no answer. For {tolerationSeconds, number} s more, {one} and {other} answer every visitor. Then {next} starts.'
     stage:
       filter: Filter
       score: Score
@@ -276,6 +282,22 @@ scene:
       writes: writes
       node-port: NodePort, on every node
       visitors: visitors
+    chain:
+      kubectl: you, with kubectl
+      kube-scheduler: scheduler
+      kubelet: kubelets
+      nodes: nodes
+      replicas: 'replicas: {replicas, number}'
+      no-node: no node
+      watch: watch
+      write: write
+      alt:
+        deployment: 'The API server is a notice board, with five writers beside it. You write its first card with kubectl: the Deployment {name}, with replicas: {replicas, number}.'
+        replicaset: 'A watch event wakes the Deployment controller, in kube-controller-manager. It writes a second card: a ReplicaSet with replicas: {replicas, number}.'
+        pods: A watch event wakes the ReplicaSet controller, also in kube-controller-manager. It writes a card for each of the pods {pods}. They are Pending, and have no node.
+        bound: 'A watch event wakes the scheduler. It writes a node on the cards of {pods}: {nodes}. The pods are still Pending, and the nodes are empty.'
+        ready: A watch event wakes the kubelets of {nodes}. The pods {pods} start on these nodes, and each kubelet then writes Ready on its pod’s card.
+        summary: 'The arrows zigzag between the API server and five writers: kubectl, the Deployment controller, the ReplicaSet controller, the scheduler and the kubelets. No arrow joins two writers.'
     rollout:
       wants: wants
       state: '{appearance, select, ready {Ready} starting {starting} other {stopping}}'

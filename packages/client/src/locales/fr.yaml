@@ -47,8 +47,14 @@ scene:
       heartbeat: heartbeat
       no-power: plus de courant
       silence: de silence
-      answered: Chaque visiteur est servi
-      unanswered: '1 visiteur sur {total, number} sans réponse'
+      answered: Chaque visiteur est servi
+      unanswered: 'Environ 1 visiteur sur {total, number} sans réponse'
+      visitors: visiteurs
+      balancer: load balancer
+      check-passes: 'health check : réussi'
+      check-fails: 'health check : échec'
+      other-nodes: autres nœuds
+      about: environ
       not-ready: non prêt
       taint: taint
       taint-effect: 'taint : {effect}'
@@ -74,17 +80,17 @@ scene:
       starting: '{next} démarre'
       others-answer: '{one} et {other} servent tous les visiteurs'
       time: '{hour} h {minute}'
-      healthy: '{node} envoie un heartbeat toutes les {seconds, number} s, ce qui remet un chronomètre à zéro. Dans le serveur d’API, {node} et le pod {pod} sont Ready.'
-      silent: '{node} n’a plus de courant, et le chronomètre tourne. Dans le serveur d’API, {node} et le pod {pod} restent Ready : un visiteur sur {total, number} reste sans réponse.'
+      healthy: '{node} envoie un heartbeat toutes les {seconds, number} s, ce qui remet un chronomètre à zéro. Dans le serveur d’API, {node} et le pod {pod} sont Ready. Un load balancer répartit les visiteurs entre les nœuds.'
+      silent: '{node} n’a plus de courant, et le chronomètre tourne. Dans le serveur d’API, {node} et le pod {pod} restent Ready. Le health check du load balancer écarte {node}, mais les règles du noyau des autres nœuds envoient encore à {pod} environ un visiteur sur {total, number}, sans réponse.'
       tainted: 'Après {unknownAt, number} s, le contrôleur de nœuds marque {node} NotReady, lui pose un taint {effect} et marque le pod {pod} non prêt.'
       endpoints: 'Le contrôleur d’EndpointSlice reçoit un événement sur le pod {pod}, et le marque non prêt dans l’EndpointSlice. {one} et {other} restent prêts.'
-      rules: 'kube-proxy reçoit un événement sur l’EndpointSlice, et réécrit les règles du noyau. Chaque visiteur va désormais vers {one} ou {other}.'
+      rules: 'kube-proxy reçoit un événement sur l’EndpointSlice, et réécrit les règles du noyau. Chaque visiteur du load balancer va désormais vers {one} ou {other}.'
       tolerated: 'Un chronomètre décompte les {tolerationSeconds, number} s de tolérance du pod {pod}. Le contrôleur de ReplicaSet compte {total, number} pods, dont {pod} : il n’en manque aucun.'
       evicted: 'Le chronomètre arrive à zéro, et le contrôleur d’éviction évince le pod {pod}, qui passe en Terminating.'
       created: 'Le contrôleur de ReplicaSet ne compte que {one} et {other}. Il crée le pod {next}, qui n’a pas encore de nœud.'
       scheduled: 'Le scheduler reçoit un événement sur le pod {next}. {node} a un taint et {target} a de la place : il affecte {next} à {target}.'
       running: 'Le kubelet de {target} reçoit un événement sur le pod {next}, le démarre et le déclare Ready.'
-      repaired: 'Une frise : pendant {unknownAt, number} s, un visiteur sur {total, number} reste sans réponse. Pendant {tolerationSeconds, number} s de plus, {one} et {other} servent tous les visiteurs. Puis {next} démarre.'
+      repaired: 'Une frise des visiteurs du load balancer : pendant environ {unknownAt, number} s, environ un sur {total, number} reste sans réponse. Pendant {tolerationSeconds, number} s de plus, {one} et {other} servent tous les visiteurs. Puis {next} démarre.'
     stage:
       filter: Filtrer
       score: Noter
@@ -273,6 +279,22 @@ scene:
       writes: écrit
       node-port: NodePort, sur chaque nœud
       visitors: visiteurs
+    chain:
+      kubectl: vous, avec kubectl
+      kube-scheduler: scheduler
+      kubelet: kubelets
+      nodes: nœuds
+      replicas: 'replicas: {replicas, number}'
+      no-node: sans nœud
+      watch: watch
+      write: écriture
+      alt:
+        deployment: 'Le serveur d’API est un tableau d’affichage, à côté duquel se tiennent cinq acteurs. Avec kubectl, vous y écrivez la première fiche : le Deployment {name}, qui demande {replicas, number} réplicas.'
+        replicaset: 'Un événement de watch réveille le contrôleur de Deployment, dans kube-controller-manager. Il écrit une deuxième fiche : un ReplicaSet de {replicas, number} réplicas.'
+        pods: Un événement de watch réveille le contrôleur de ReplicaSet, lui aussi dans kube-controller-manager. Il écrit une fiche pour chacun des pods {pods}. Ils sont Pending, et sans nœud.
+        bound: 'Un événement de watch réveille le scheduler. Il écrit un nœud sur les fiches de {pods} : {nodes}. Les pods restent Pending, et les nœuds sont vides.'
+        ready: Un événement de watch réveille les kubelets de {nodes}. Les pods {pods} démarrent sur ces nœuds, puis chaque kubelet écrit Ready sur la fiche de son pod.
+        summary: 'Les flèches zigzaguent entre le serveur d’API et cinq acteurs : kubectl, le contrôleur de Deployment, le contrôleur de ReplicaSet, le scheduler et les kubelets. Aucune flèche ne relie deux acteurs.'
     rollout:
       wants: en veut
       state: '{appearance, select, ready {Ready} starting {démarre} other {s’arrête}}'

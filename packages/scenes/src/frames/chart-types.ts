@@ -5,6 +5,7 @@ import type { SchedulingLabChart } from './scheduling-lab-types.ts'
 import type { Text } from './text-types.ts'
 import type { WatchPanelsChart } from './watch-panels-types.ts'
 import type { WorkloadChart } from './workload-chart-types.ts'
+import type { WriteChainChart } from './write-chain-types.ts'
 
 export type Chart =
   | WatchChart
@@ -15,6 +16,7 @@ export type Chart =
   | ServiceRulesChart
   | RolloutChart
   | WorkloadChart
+  | WriteChainChart
 
 /** A Service's three pods, each on its own node, and the kernel rules that pick among them. */
 export interface ServiceRulesChart {
@@ -303,6 +305,8 @@ export interface NodeFailureChart {
   tolerationSeconds: number
   /** The pods in a healthy node's Service rules once the step is over. */
   backends: readonly string[]
+  /** The Service's load balancer, and the nodes that pass its health check. */
+  balancer: { address: string; healthyNodes: readonly string[] }
   /** The free CPUs that the replacement will take. */
   spare: { node: string; cpu: number }
   /** The nodes without enough free CPUs for it. */

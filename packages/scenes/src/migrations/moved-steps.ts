@@ -1,5 +1,7 @@
 /** Steps that are gone but that published URLs name, and the steps that replace them, closest first. */
 const MOVED_STEPS: Readonly<Record<string, readonly string[]>> = {
+  'deployment-life/6': ['deployment-life/5'],
+  'deployment-life/7': ['deployment-life/5'],
   'first-visit/3': ['without-kube-proxy/1', 'first-visit/2'],
   'first-visit/4': ['without-kube-proxy/2', 'first-visit/2'],
   'first-visit/5': ['without-kube-proxy/2', 'first-visit/2'],

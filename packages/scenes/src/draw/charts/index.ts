@@ -7,6 +7,7 @@ import { NODE_FAILURE_RENDERER } from './node-failure/index.ts'
 import { describeRollout, drawRollout } from './rollout.ts'
 import { drawServiceRules } from './service-rules.ts'
 import { drawWorkloads } from './workloads.ts'
+import { WRITE_CHAIN_RENDERER } from './write-chain/index.ts'
 
 type LocalizedChart = NonNullable<LocalizedFrame['chart']>
 
@@ -35,6 +36,7 @@ export const BASE_RENDERERS: ChartRenderers = {
   'rollout': { draw: drawRollout, describe: (chart, { translate }) => describeRollout(chart, translate) },
   'service-rules': { draw: drawServiceRules },
   'node-failure': NODE_FAILURE_RENDERER,
+  'write-chain': WRITE_CHAIN_RENDERER,
 }
 
 export function getRenderer({ type }: LocalizedChart, { renderers }: ChartContext): ChartRenderer {

@@ -3,7 +3,15 @@ import type { Point } from '#base/geometry'
 import type { Writer } from '../../frames/program-by-writer.ts'
 import type { Box, Shape } from '../shapes.ts'
 import { createPath, createSymbol, faint, getActorId, getColour, raised, round, soft } from '../shapes.ts'
-import { createBox, createLabel, drawComponentBox, fillBox, getSquare, measureLabel } from './chart-builder.ts'
+import {
+  createBox,
+  createLabel,
+  drawComponentBox,
+  fillBox,
+  getCentre,
+  getSquare,
+  measureLabel,
+} from './chart-builder.ts'
 
 /** `idle` is grey, `acting` is filled and shows its robot, and `done` is tinted. */
 export type LoopState = 'idle' | 'acting' | 'done'
@@ -31,34 +39,65 @@ export function drawRobot([x, y]: Point, size: number, fill: string): { shapes: 
 }
 
 /** In px. */
-const LOOP = { padding: 8, maxRobot: 50, symbol: 26, gap: 5, fontSize: 21, lineHeight: 1.08 }
+const LOOP = { padding: 8, maxRobot: 50, stackedRobot: 42, symbol: 26, gap: 5, lineHeight: 1.08 }
+
+/** Where the robot goes: beside a centred name, at the left edge so that a column lines up, or above the name. */
+type LoopAlignment = 'centre' | 'left' | 'top'
+
+const LOOP_FONT_SIZES: Record<LoopAlignment, number> = { centre: 21, left: 20, top: 18 }
+
+/** Divides a loop's box between its robot or symbol and its name. */
+function layOutLoop(box: Box, nameWidth: number, alignment: LoopAlignment): { icon: Box; name: Box } {
+  if (alignment === 'top') {
+    const icon = createBox(box.x + (box.w - LOOP.stackedRobot) / 2, box.y + 3, LOOP.stackedRobot, LOOP.stackedRobot)
+    const top = icon.y + icon.h
+    return { icon, name: createBox(box.x, top, box.w, box.y + box.h - top) }
+  }
+
+  const size = Math.min(LOOP.maxRobot, box.h - 4)
+  const padding = alignment === 'left' ? LOOP.gap : LOOP.padding
+  const maxWidth = box.w - size - LOOP.gap - 2 * padding
+  const slack = alignment === 'left' ? 0 : Math.max(0, maxWidth - nameWidth)
+  const left = box.x + padding + slack / 2
+
+  return {
+    icon: { x: left, y: box.y + (box.h - size) / 2, w: size, h: size },
+    name: { x: left + size + LOOP.gap, y: box.y, w: maxWidth, h: box.h },
+  }
+}
 
 /** A loop's box, with its name in one or two lines beside its robot or its symbol. */
-export function drawLoop(program: Writer, box: Box, lines: readonly string[], state: LoopState): Shape[] {
+export function drawLoop(
+  program: Writer,
+  box: Box,
+  lines: readonly string[],
+  state: LoopState,
+  alignment: LoopAlignment = 'centre',
+): Shape[] {
   const { shape, colour } =
     state === 'idle'
       ? { shape: fillBox(box, { r: 10, fill: raised, stroke: faint, width: 1.5 }), colour: soft }
       : drawComponentBox(program, box, state === 'acting')
 
-  const size = Math.min(LOOP.maxRobot, box.h - 4)
-  const maxWidth = box.w - size - LOOP.gap - 2 * LOOP.padding
-  const style = { size: LOOP.fontSize, weight: state === 'idle' ? 600 : 700, fill: colour, maxWidth }
-  const textWidth = Math.min(maxWidth, Math.max(...lines.map(line => measureLabel(line, style))))
-  const left = box.x + (box.w - size - LOOP.gap - textWidth) / 2
+  const style = { size: LOOP_FONT_SIZES[alignment], weight: state === 'idle' ? 600 : 700, fill: colour }
+  const { icon, name } = layOutLoop(box, Math.max(...lines.map(line => measureLabel(line, style))), alignment)
 
-  const middle = box.y + box.h / 2
   const labels = lines.map((line, row) => {
-    const offset = (row - (lines.length - 1) / 2) * LOOP.lineHeight + 0.36
-    return createLabel(left + size + LOOP.gap, middle + offset * LOOP.fontSize, line, style)
+    const baseline = name.y + name.h / 2 + ((row - (lines.length - 1) / 2) * LOOP.lineHeight + 0.36) * style.size
+    return alignment === 'top'
+      ? createLabel(name.x + name.w / 2, baseline, line, { ...style, maxWidth: name.w, anchor: 'middle' })
+      : createLabel(name.x, baseline, line, { ...style, maxWidth: name.w })
   })
 
   const symbol = getActorId(program)
-  if (state !== 'acting') {
-    const { x, y, w } = getSquare([round(left + size / 2), round(middle)], LOOP.symbol / 2)
+  const [centreX, centreY] = getCentre(icon)
+  // kubectl stands for a person, who never becomes a robot.
+  if (state !== 'acting' || program === 'kubectl') {
+    const { x, y, w } = getSquare([centreX, centreY], LOOP.symbol / 2)
     return [shape, createSymbol(symbol, x, y, w, colour), ...labels]
   }
 
-  const { shapes, face } = drawRobot([round(left + size / 2), round(middle + size / 2 + 2)], size, colour)
+  const { shapes, face } = drawRobot([centreX, round(icon.y + icon.h + 2)], icon.h, colour)
   return [shape, ...shapes, createSymbol(symbol, face.x, face.y, face.w, getColour(program)), ...labels]
 }
 

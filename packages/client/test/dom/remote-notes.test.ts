@@ -23,3 +23,8 @@ it('leaves out the passage that an untimed outline cites', () => {
   const html = `<p>Start</p>${click(1, 'One')}<p>More</p><hr><p>Passage</p>`
   expect(splitNotesByClick(html, { isTimed: false, hasPassage: true })).toEqual([['Start'], ['One', 'More']])
 })
+
+it('gives the last click the parts of clicks that the slide lacks', () => {
+  const html = `<p>Start</p>${click(1, 'One')}${click(2, 'Two')}`
+  expect(splitNotesByClick(html, { isTimed: false, lastClick: 1 })).toEqual([['Start'], ['One', 'Two']])
+})

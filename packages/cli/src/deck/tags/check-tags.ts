@@ -19,7 +19,7 @@ import { findDrawingFiles } from '../../slidev/drawing-imports.ts'
 import { parseDeck } from '../../slidev/parse-deck.ts'
 import { isCompactDeck } from '../../slidev/restore-deck.ts'
 import { createTextLookup } from '../include-lookup.ts'
-import { findLongCaptions } from './check-captions.ts'
+import { checkSlideCaptions } from './check-captions.ts'
 import { extractTemplate } from './extract-template.ts'
 import { findDeckComponents, isElement, isElementAttribute, isIcon, listRootComponents } from './known-names.ts'
 import { parseTags } from './parse-tags.ts'
@@ -52,7 +52,7 @@ const RE_KEY_TEXT = /[\w+/-]{16,}/
 const RE_BOM = /^\uFEFF/
 
 /**
- * Reports unknown tags, the unknown or invalid props of Podium's components, API keys and long captions.
+ * Reports unknown tags, the unknown or invalid props of Podium's components, API keys, and captions that don't fit.
  * @param sources the hand-written files (absolute path → text)
  * @param deck the deck that shows them
  */
@@ -76,7 +76,7 @@ export async function checkTags(sources: ReadonlyMap<string, string>, deck: Chec
       const written = readContent(text, slide)
       const slideName = slide.frontmatter.routeAlias ?? slide.title
       const found = await checkSlide(markdown, { ...deck, path, components, hasScript, written, slideName })
-      found.push(...findPublishedKeys(written, markdown), ...findLongCaptions(slide, lines))
+      found.push(...findPublishedKeys(written, markdown), ...checkSlideCaptions(slide, lines))
       for (const { severity = 'warning', code, line, message } of found) {
         const problem = { severity, code, file, line: slide.contentStart + line, message }
         if (isLeak(problem) && isAcceptedLine(text, problem.line)) continue

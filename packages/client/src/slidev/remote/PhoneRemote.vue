@@ -45,6 +45,7 @@ const cues = computed(() =>
     isTimed: Boolean(frontmatter.value.minutes),
     hasPassage: Boolean(frontmatter.value.cites),
     question: frontmatter.value.ask as string | undefined,
+    lastClick: clicksTotal.value,
   }),
 )
 /** A click without a cue of its own keeps the previous one. */

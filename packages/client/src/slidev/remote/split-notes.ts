@@ -8,10 +8,13 @@ interface NotesOptions {
   hasPassage?: boolean
   /** The audience question. Its answer gets a paragraph of its own. */
   question?: string
+  /** It also gets the parts of any later clicks, which the slide may have had before it was redrawn. */
+  lastClick?: number
 }
 
 /** Returns the plain-text paragraphs of a slide's notes for each click. Index 0 is before the first click. */
-export function splitNotesByClick(html: string, { isTimed, hasPassage, question }: NotesOptions): string[][] {
+export function splitNotesByClick(html: string, options: NotesOptions): string[][] {
+  const { isTimed, hasPassage, question, lastClick = Infinity } = options
   const { body } = new DOMParser().parseFromString(html, 'text/html')
   const blocks = [...body.children]
   const rule = isTimed || hasPassage ? blocks.findIndex(block => block.matches('hr')) : -1
@@ -22,7 +25,7 @@ export function splitNotesByClick(html: string, { isTimed, hasPassage, question 
       click = Number(paragraph.querySelector<HTMLElement>(CLICK_MARK)?.dataset.clicks ?? click)
       const text = paragraph.textContent.trim()
       const end = question && text.includes(question) ? text.indexOf(question) + question.length : text.length
-      ;(clicks[click] ??= []).push(...[text.slice(0, end), text.slice(end).trim()].filter(Boolean))
+      ;(clicks[Math.min(click, lastClick)] ??= []).push(...[text.slice(0, end), text.slice(end).trim()].filter(Boolean))
     }
   }
   return Array.from(clicks, (paragraphs = []) => paragraphs)

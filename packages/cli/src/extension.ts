@@ -217,6 +217,8 @@ export interface ExtensionContent {
 export interface MigrationExtension {
   /** By the caption ID of a picture that was redrawn, the name and props of today's tag, or '' if there is none. */
   redrawnPictures?: ReadonlyMap<string, string>
+  /** For each release that redrew pictures under the same tags, their caption IDs. A deck stores the list's length. */
+  redrawsInPlace?: readonly (readonly string[])[]
   /** Lists the checksums that a deck of 0.13.0 has for a moved section's paragraphs, if they were hidden. */
   listParagraphChecksums?: (sectionId: string) => string[]
   /** A slide that has taken over a part of another's text, and so is hidden with it. */

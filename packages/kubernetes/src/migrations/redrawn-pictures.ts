@@ -11,3 +11,9 @@ export const REDRAWN_PICTURES: ReadonlyMap<string, string> = new Map([
   ['ThenAndNow/market', 'BareMetal'],
   ['WorkerNode', 'PodStartup'],
 ])
+
+/** The pictures whose steps changed under the same tag, with one list for each release. Add new lists at the end. */
+export const REDRAWS_IN_PLACE = [
+  // 0.15.0
+  ['Scene/deployment-life', 'EtcdWatch', 'Scene/first-visit', 'CloudControllers', 'Street/answer', 'Street/morning'],
+]

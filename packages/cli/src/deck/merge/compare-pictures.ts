@@ -4,15 +4,15 @@ import { PASSAGE_RULE } from '#compiler/notes'
 import { replaceRedrawnPictures } from '../../migrations/replace-redrawn-pictures.ts'
 import { listPictureIds } from './list-picture-ids.ts'
 import { matchesBase } from './merge-base.ts'
-import { BODY, NOTE } from './slide-parts.ts'
+import { BODY, getPartText, NOTE } from './slide-parts.ts'
 
 /** What depends on a picture's steps. The note has the clicks' cues, and the title goes with the body's heading. */
 const STEP_PARTS = [NOTE, 'title', 'captions', 'keyStep', 'clock', 'clockSays']
 
 const RE_STEP = /^[ \t]*%% step\b/gm
 
-function getBody({ parts }: SplitSlide): string {
-  return parts.get(BODY)?.text ?? ''
+function getBody(slide: SplitSlide): string {
+  return getPartText(slide, BODY)
 }
 
 function hasSameSteps(body: string, generated: SplitSlide): boolean {
@@ -32,7 +32,7 @@ export function listPinnedParts(edited: SplitSlide, generated: SplitSlide, base:
   if (!keepsOwnPicture(edited, generated, base)) return []
   if (!matchesBase(generated, BODY, base)) return STEP_PARTS
 
-  return generated.parts.get(NOTE)?.text.includes(PASSAGE_RULE) ? [NOTE] : []
+  return getPartText(generated, NOTE).includes(PASSAGE_RULE) ? [NOTE] : []
 }
 
 /** Whether the user wrote a slide's captions or notes for a picture that the article's now replaces. */

@@ -3,7 +3,8 @@
  *
  * They are the entries of the checksum block. A slide is `ID:PARTS:TEXT`, the checksums of its route alias, of each
  * part's name and value, and of its whole text. A hidden line is `hidden:CHECKSUM`, and a section of the article is
- * `source:HEADING:TEXT`. Users store this format, so every later version must read it.
+ * `source:HEADING:TEXT`. `redraw:REVISION` dates the pictures. Users store this format, so every later version must
+ * read it.
  */
 import type { SplitSlide } from './slide-parts.ts'
 import { isDeepStrictEqual } from 'node:util'
@@ -23,6 +24,8 @@ export interface MergeBase {
   hidden: Map<string, string | undefined>
   /** From `hashSections`. They show whether the article has changed, without compiling it. */
   sections?: string[]
+  /** How many of the extension's `redrawsInPlace` the deck has been through. It is 0 before 0.15.0. */
+  pictureRevision: number
 }
 
 const NAME_LENGTH = 3
@@ -31,6 +34,7 @@ const VALUE_LENGTH = 6
 const PARTS_PER_LINE = 18
 const HIDDEN_LABEL = 'hidden'
 const SECTION_LABEL = 'source'
+const REVISION_LABEL = 'redraw'
 /** Two spaces after text are a line break in Markdown, so they count. */
 const RE_IGNORED_SPACE = /^[ \t]+$|(?<=\S)[ \t]$/gm
 
@@ -66,7 +70,7 @@ function parseParts(text: string): [string, string][] {
 }
 
 function parseEntries(entries: string[]): MergeBase {
-  const base: MergeBase = { slides: new Map(), texts: new Map(), hidden: new Map() }
+  const base: MergeBase = { slides: new Map(), texts: new Map(), hidden: new Map(), pictureRevision: 0 }
   const sections: string[] = []
 
   for (const entry of entries) {
@@ -76,7 +80,8 @@ function parseEntries(entries: string[]): MergeBase {
       continue
     }
 
-    if (id === HIDDEN_LABEL) base.hidden.set(checksums, [...base.slides.keys()].at(-1))
+    if (id === REVISION_LABEL) base.pictureRevision = Number(checksums)
+    else if (id === HIDDEN_LABEL) base.hidden.set(checksums, [...base.slides.keys()].at(-1))
     else base.slides.set(id, new Map([...(base.slides.get(id) ?? []), ...parseParts(checksums)]))
     if (text) base.texts.set(id, text)
   }
@@ -101,14 +106,18 @@ function formatSlideEntries(id: string, parts: PartChecksums, text: string | und
 }
 
 /** Each hidden line follows its slide, so that Git can merge changes to different sections. */
-export function addMergeBase(deck: string, { slides, texts, hidden, sections = [] }: MergeBase): string {
+export function addMergeBase(
+  deck: string,
+  { slides, texts, hidden, sections = [], pictureRevision }: MergeBase,
+): string {
   const groups = new Map([...slides].map(([id, parts]) => [id, formatSlideEntries(id, parts, texts.get(id))]))
   const [first = []] = groups.values()
 
   for (const [checksum, id = ''] of hidden) (groups.get(id) ?? first).push(`${HIDDEN_LABEL}:${checksum}`)
 
   const sectionEntries = sections.map(section => `${SECTION_LABEL}:${section}`)
-  return addChecksumBlock(deck, [...groups.values(), sectionEntries].flat())
+  const revisionEntry = `${REVISION_LABEL}:${String(pictureRevision).padStart(VALUE_LENGTH, '0')}`
+  return addChecksumBlock(deck, [...groups.values(), sectionEntries, revisionEntry].flat())
 }
 
 /** Every generated slide has a route alias, so a base without one can mark a slide that has left the article. */

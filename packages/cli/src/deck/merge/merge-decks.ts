@@ -4,6 +4,7 @@ import type { MergeBase } from './merge-base.ts'
 import type { SlideOutcome } from './merge-slide.ts'
 import type { SplitSlide } from './slide-parts.ts'
 import { ArticleError } from '#compiler'
+import { followRedraws, PICTURE_REVISION } from '../../migrations/follow-redraws.ts'
 import { hideSplitSlide } from '../../migrations/hide-split-slide.ts'
 import { normalizeDeck } from '../../slidev/checksum-block.ts'
 import { applyHiding } from './apply-hiding.ts'
@@ -38,7 +39,8 @@ const KEPT_DESPITE_HIDING =
   "keeps your edits, because they share no private word with its section's new hidden text. Check that they don't reveal it"
 const REPEATS_COMMENT =
   'has an edit with words that the article has only in a new comment of that section. Reword the edit or the comment'
-const NEW_PICTURE = 'has a new picture, and keeps your captions and notes. Check that they fit its steps'
+const NEW_PICTURE = 'has a new picture, and keeps your edits. Check that your captions and notes fit its steps'
+const LOST_CLICKS = 'no longer has your "clicks", because its new picture has fewer steps'
 const MALFORMED_SLIDE =
   "the article's changes can't be merged. Fix this slide's front matter, and close its code blocks and comments"
 
@@ -56,6 +58,7 @@ export function createMergeBase(
     texts: new Map(slides.map((slide, index) => [getSlideId(slide), texts[index]!])),
     hidden: mapHiddenLines(hidden),
     sections,
+    pictureRevision: PICTURE_REVISION,
   }
 }
 
@@ -86,10 +89,11 @@ function findMalformedSlide(
   )
 }
 
-function listWarnings({ hasNewPicture, hasLostEdits, merged }: SlideOutcome): string[] {
+function listWarnings({ hasNewPicture, hasLostClicks, hasLostEdits, merged }: SlideOutcome): string[] {
   const warnings: string[] = []
   if (hasLostEdits) warnings.push(`${merged ? "now has the article's version" : 'is removed'}, ${HIDING_REASON}`)
   if (hasNewPicture) warnings.push(NEW_PICTURE)
+  if (hasLostClicks) warnings.push(LOST_CLICKS)
   return warnings
 }
 
@@ -116,11 +120,10 @@ export function mergeDecks(saved: string, generated: GeneratedDeck, file: string
 
   const { texts } = createMergeBase(generated, generatedSlides)
   const { exposing, spared, recorded } = applyHiding(slides, generated.hidden, base, texts)
-  const outcomes = slides.map(slide => ({
-    ...slide,
-    sharedWords: spared.get(slide),
-    ...(exposing.has(slide) ? resetSlide(slide, exposing.get(slide)) : mergeSlide(slide)),
-  }))
+  const outcomes = slides.map(slide => {
+    const outcome = exposing.has(slide) ? resetSlide(slide, exposing.get(slide)) : mergeSlide(slide)
+    return { ...slide, sharedWords: spared.get(slide), ...followRedraws(outcome, slide.generated, base) }
+  })
 
   const ordered = orderSlides(
     outcomes.filter(({ merged }) => merged),
@@ -132,6 +135,7 @@ export function mergeDecks(saved: string, generated: GeneratedDeck, file: string
     texts,
     hidden: mapHiddenLines(recorded),
     sections: generated.sections,
+    pictureRevision: PICTURE_REVISION,
     slides: new Map(outcomes.flatMap(({ id, nextBase }) => (nextBase ? [[id, nextBase] as const] : []))),
   })
 

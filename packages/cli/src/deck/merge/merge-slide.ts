@@ -15,6 +15,8 @@ export interface SlideOutcome {
   hasLostEdits?: boolean
   /** It keeps captions or notes that were written for another picture. */
   hasNewPicture?: boolean
+  /** Its `clicks` was removed, because it counted steps that are gone. */
+  hasLostClicks?: boolean
 }
 
 /** A slide keeps its URL, and stays hidden if it was hidden by hand. */

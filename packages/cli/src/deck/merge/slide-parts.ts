@@ -83,6 +83,10 @@ export function splitDeck(deck: string): SplitSlide[] {
   }))
 }
 
+export function getPartText({ parts }: SplitSlide, name: string): string {
+  return parts.get(name)?.text ?? ''
+}
+
 function formatSlide({ parts }: SplitSlide): string {
   const keys = [...parts.keys()].filter(name => ![COMMENT, BODY, NOTE].includes(name))
   const yaml = [COMMENT, ...keys].flatMap(name => parts.get(name)?.text ?? [])

@@ -211,6 +211,24 @@ describe('time', () => {
     expect(note.split(PASSAGE_RULE)[0]).toContain('Why? Answer: It is cold.')
   })
 
+  it('puts a question and its answer at the click where the script asks it', () => {
+    const script = '<!-- script: Frogs vanish. [click] They sleep. So **why**? [click] It is winter. -->'
+    const comments = `${QUESTION}\n\n${ANSWER}\n\n<!-- note: Dim the lights. -->\n\n${script}`
+    const note = compileText(`${FLAG}## Frogs\n\n${comments}\n\n${CAPTIONS}\n`, withComponent('Pond')).getNote('frogs')
+    const [opening, asking, last] = note.split(PASSAGE_RULE)[0]!.split('[click]')
+
+    expect(opening).toContain('Dim the lights.')
+    expect(asking).toContain('Why? Answer: It is cold.')
+    expect(`${opening} ${last}`).not.toMatch(/Why|cold/)
+  })
+
+  it('adds four seconds for each step of a picture', () => {
+    const script = `<!-- script: ${repeatWords(63)} [click] word [click] word -->`
+    const deck = compileText(`${FLAG}## Frogs\n\n${script}\n\n${CAPTIONS}\n`, withComponent('Pond'))
+
+    expect(deck.getMinutes('frogs')).toBe(0.7)
+  })
+
   it('takes no time for an outline’s asides and questions', () => {
     const slide = `## Slow\n<!-- from: none -->\n${QUESTION}\n<!-- script: *(Wait.)* ${repeatWords(65)} -->\n\nSlow.`
     const { slides } = compileFile(`---\nsource: builds.md\nscript: true\n---\n\n${slide}\n`)

@@ -2,7 +2,9 @@ import type { Nodes, Text } from 'mdast'
 import type { Slide } from '../../model/slide.ts'
 import { createText, toPlainText } from '../../model/nodes.ts'
 import { isScript } from '../../model/scripts.ts'
-import { rewriteTree } from '../../model/tree.ts'
+import { getSlideBlocks, isIllustrated } from '../../model/slide.ts'
+import { sum } from '../../model/sum.ts'
+import { findNodes, rewriteTree } from '../../model/tree.ts'
 import { removeClickMarkers } from '../../text/click-markers.ts'
 import { countWords } from '../../text/prose/terms.ts'
 import { listLeaves } from '../../text/prose/words.ts'
@@ -11,6 +13,8 @@ import { getRole } from '../layouts/registry.ts'
 /** Two Chinese or Japanese characters count as one word. */
 export const WORDS_PER_MINUTE = 130
 const QUESTION_MINUTES = 0.5
+/** Nobody speaks while a picture moves, or while the audience takes it in. */
+const PICTURE_STEP_SECONDS = 4
 
 /** A stage direction or a caveat, in italics and parentheses: `*(…)*` or `(*…*)`. */
 const RE_ASIDE = /\*[(（][^*]*[)）]\p{P}?\*|[(（]\*[^*]*\*\p{P}?[)）]/gu
@@ -42,7 +46,18 @@ function asksQuestion(slide: Slide): boolean {
   return hasQuestion || hasAnswer || getRole(slide) === 'question'
 }
 
-/** Returns the time that the author has set, or else that of the script and of any question to the audience. */
+/** Counts the opening and the clicks of an illustration, or of drawings that have clicks. */
+function countPictureSteps(slide: Slide): number {
+  if (isIllustrated(slide)) return (slide.illustrationClicks ?? 0) + 1
+
+  const clicks = sum(findNodes(getSlideBlocks(slide), 'image').map(({ data }) => data?.svgDrawing?.clicks ?? 0))
+  return clicks > 0 ? clicks + 1 : 0
+}
+
+/** Returns the time that the author has set, or else that of the script, the picture and any question to the audience. */
 export function getPlannedMinutes(slide: Slide): number | undefined {
-  return slide.config.minutes ?? timeScript(slide, asksQuestion(slide) ? QUESTION_MINUTES : 0)
+  if (slide.config.minutes !== undefined) return slide.config.minutes
+
+  const pictureMinutes = (countPictureSteps(slide) * PICTURE_STEP_SECONDS) / 60
+  return timeScript(slide, pictureMinutes + (asksQuestion(slide) ? QUESTION_MINUTES : 0))
 }

@@ -93,11 +93,23 @@ function listSpokenParts(slide: Slide, language: string): SpokenPart[] {
   const answers = blocks.filter(({ data }) => data?.isSpeakerNote && data.answer)
 
   const [, openingNotes = []] = notes.find(([click]) => click === 0) ?? []
+  const question = getTranslation(slide.config.ask, language)
+  const configNotes = getTranslation(slide.config.notes, language)
+
+  const questionClick = findQuestionClick(script, question)
   const opening = [...openingNotes, ...answers].sort((a, b) => getOffset(a) - getOffset(b))
+  const questionLine = question && formatLabel('question', language, { question })
+  const questionParts =
+    questionClick === 0
+      ? [{ click: 0, text: appendBlocks(escapeLine(questionLine, configNotes), opening) }]
+      : [
+          { click: 0, text: appendBlocks(escapeLine(configNotes), openingNotes) },
+          { click: questionClick, text: appendBlocks(escapeLine(questionLine), answers) },
+        ]
 
   return [
     ...Array.from(script, toSpokenPart),
-    { click: 0, text: serializeQuestion(slide, opening, language) },
+    ...questionParts,
     ...notes.filter(([click]) => click > 0).map(toSpokenPart),
     ...listCueParts(slide),
   ]
@@ -107,15 +119,21 @@ function getOffset({ position }: RootContent): number {
   return position?.start.offset ?? 0
 }
 
-/** Returns the audience question and the config's notes, followed by these blocks. */
-function serializeQuestion({ config }: Slide, blocks: RootContent[], language: string): string {
-  const ask = getTranslation(config.ask, language)
-  const question = ask && formatLabel('question', language, { question: ask })
+/** A question belongs to the click at which the script asks it word for word, or else to the opening. */
+function findQuestionClick(script: Map<number, RootContent[]>, question: string | undefined): number {
+  if (!question) return 0
+
+  const normalize = (text: string) => text.replace(/\s+/g, ' ').toLowerCase()
+  const isAsking = (block: RootContent) => normalize(toPlainText(block)).includes(normalize(question))
+  return [...script].find(([, blocks]) => blocks.some(isAsking))?.[0] ?? 0
+}
+
+function appendBlocks(line: string, blocks: RootContent[]): string {
   const text = serializeBlocks(blocks, 'notes')
 
   // An answer continues on its question's line.
   const separator = /^[\p{L}\p{N}“«]/u.test(text) ? ' ' : '\n\n'
-  return [escapeLine(question, getTranslation(config.notes, language)), text].filter(Boolean).join(separator)
+  return [line, text].filter(Boolean).join(separator)
 }
 
 type NotePart = string | boolean | undefined

@@ -136,10 +136,7 @@ const slides: Record<string, SlideConfig> = {
 
   'cloud-tasks': {
     ...steppedIllustration('CloudControllers'),
-    ...componentOpener('cloud-controller-manager', {
-      en: `Replay: adding node-5 · ${countComponent(5).en}`,
-      fr: `Retour sur l’ajout de node-5 · ${countComponent(5).fr}`,
-    }),
+    ...componentOpener('cloud-controller-manager', countComponent(5)),
   },
 
   'map-solutions': {
@@ -290,7 +287,7 @@ const times: Record<string, StoryTime> = {
   'first-visit': ['18:05'],
   'rolling-update': ['20:00', { en: 'test cluster', fr: 'cluster de test' }],
   'scheduler-unschedulable': ['22:00', { en: 'another team', fr: 'une autre équipe' }],
-  'cloud-tasks': ['22:05', { en: 'replay', fr: 'retour en arrière' }],
+  'cloud-tasks': ['22:05'],
   'map-solutions': ['23:00', BEFORE_BED],
   'who-runs-what': ['23:05', BEFORE_BED],
   'then-and-now': ['23:10', BEFORE_BED],
@@ -298,10 +295,7 @@ const times: Record<string, StoryTime> = {
   'when-something-breaks': [['3:06', '3:07']],
   'node-silent': [['3:06', '3:07', '3:07', '3:07', '3:07']],
   'node-lost': [['3:10', '3:12', '3:12', '3:12', '3:13', '3:13']],
-  'who-got-up': [
-    ['3:07', '3:07', '3:07', '3:07', '3:12', '3:12', '3:12', '3:13'],
-    { en: 'replay', fr: 'récapitulatif' },
-  ],
+  'who-got-up': [['3:07', '3:07', '3:13'], { en: 'replay', fr: 'récapitulatif' }],
   'landscape': ['7:40', OVER_BREAKFAST],
   'exams': ['7:50', OVER_BREAKFAST],
   'end': ['8:00'],

@@ -1,23 +1,20 @@
 import type { Buffer } from 'node:buffer'
-import type { VNode } from 'vue'
-import type { IllustrationPart } from '../packages/scenes/src/illustration/frame-parts.ts'
+import type { IllustrationFrame, IllustrationPart } from '../packages/scenes/src/illustration/frame-parts.ts'
 import { readFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import * as fontkit from 'fontkit'
 import subsetFont from 'subset-font'
-import { renderToString } from 'vue/server-renderer'
 import { readColourTokens } from '../packages/cli/src/reading-view/scene-svg.ts'
 import { findTalkCaptions } from '../packages/cli/src/slidev/borrow-captions.ts'
 import { renderShape } from '../packages/scenes/src/draw/shapes-to-svg.ts'
 import { createText, ink } from '../packages/scenes/src/draw/shapes.ts'
-import { drawNightQuestion } from '../talk/components/illustrations/night-question.ts'
-import { getStreetCaption, STREET_STEPS } from '../talk/components/street/steps.ts'
-import { StreetPicture } from '../talk/components/street/StreetPicture.ts'
+import { drawStreet } from '../talk/components/illustrations/street.ts'
 
 /** Text is converted to paths, because an SVG shown as an image can't load fonts. */
 type FontsByWeight = Map<string, fontkit.Font>
 
 const DEFAULT_WEIGHT = '500'
+const TURN_SECONDS = 0.35
 
 const font = createRequire(import.meta.url).resolve('@fontsource-variable/inter/files/inter-latin-opsz-normal.woff2')
 
@@ -33,8 +30,7 @@ async function loadFonts(svg: string): Promise<FontsByWeight> {
   )
 }
 
-/** `spacing` is the letter spacing in px. */
-function convertTextToPaths(svg: string, fonts: FontsByWeight, spacing: number): string {
+function convertTextToPaths(svg: string, fonts: FontsByWeight): string {
   return svg.replace(/<text ([^>]*)>([^<]*)<\/text>/g, (_, attributes: string, text: string) => {
     const {
       x,
@@ -52,7 +48,7 @@ function convertTextToPaths(svg: string, fonts: FontsByWeight, spacing: number):
     let advance = 0
     const outlines = glyphs.map((glyph, at) => {
       const left = advance
-      advance += positions[at]!.xAdvance * scale + spacing
+      advance += positions[at]!.xAdvance * scale
       return glyph.path
         .scale(scale, -scale)
         .translate(left, 0)
@@ -73,42 +69,45 @@ interface Frame {
 const renderCaption = (caption: string) =>
   renderShape(createText(73, 646, caption, { size: 31, weight: 600, fill: ink }))
 
-function renderQuestionPart({ shapes }: IllustrationPart): string {
-  return `<g transform="translate(73 92) scale(1.306)">${shapes.flat().map(renderShape).join('')}</g>`
+function renderPart({ shapes, opacity = 1 }: IllustrationPart): string {
+  return `<g transform="translate(73 92) scale(1.306)" opacity="${opacity}">${shapes.flat().map(renderShape).join('')}</g>`
 }
 
-/** A step with overlays first has a short frame for each of them. */
-function renderQuestionFrames(step: number, lasts: number, caption: string): Frame[] {
-  const frames = drawNightQuestion('en')
-  const { parts, overlays = [] } = frames[step]!
-  const isOld = ({ id }: IllustrationPart) => frames[step - 1]!.parts.some(part => part.id === id)
+/** Returns a short frame for each turn in which a part of the step enters. */
+function renderTurns({ parts, overlays = [] }: IllustrationFrame, before?: IllustrationFrame): Frame[] {
+  if (!before) return []
 
-  const passing = overlays.map(overlay => {
-    const shown = parts.filter(part => isOld(part) || part.turn! < overlay.until)
-    return { parts: [...shown, overlay].map(renderQuestionPart), lasts: 0.3 }
+  const getTurn = ({ id, turn = 0 }: IllustrationPart) => (before.parts.some(part => part.id === id) ? 0 : turn)
+  const turns = [...new Set(parts.map(getTurn))].sort((a, b) => a - b)
+
+  return turns.slice(0, -1).map(now => {
+    const shown = [
+      ...parts.filter(part => getTurn(part) <= now),
+      ...overlays.filter(({ turn = 0, until }) => turn <= now && now < until),
+    ]
+    return { parts: shown.map(renderPart), lasts: TURN_SECONDS }
   })
-  return [...passing, { parts: [...parts.map(renderQuestionPart), renderCaption(caption)], lasts }]
 }
 
-async function renderAnswerFrame(step: number, lasts: number, caption: string): Promise<Frame> {
-  const { children } = StreetPicture({ view: 'answer', step, language: 'en' }, {} as never) as VNode
-  const parts = await Promise.all(
-    (children as (VNode | false)[]).filter(part => part !== false).map(part => renderToString(part)),
-  )
-  return { parts: [...parts, renderCaption(caption)], lasts }
+/** `pauses` has the seconds for which each step rests. */
+function renderView(view: string, pauses: number[]): Frame[] {
+  const steps = drawStreet('en', false, { view })
+  const captions = findTalkCaptions('Street', { view }, 'en')!
+
+  return steps.flatMap((step, index) => {
+    const caption = renderCaption(captions[index]!)
+    const rest = { parts: step.parts.map(renderPart), lasts: pauses[index]! }
+
+    return [...renderTurns(step, steps[index - 1]), rest].map(({ parts, lasts }) => ({
+      parts: [...parts, caption],
+      lasts,
+    }))
+  })
 }
 
 /** Renders the talk's night scene as an animated SVG: the question, then each component that reacted. */
 export async function renderNightAnimation(): Promise<string> {
-  const [question, answer] = (['question', 'answer'] as const).map(view =>
-    STREET_STEPS[view].map((_, step) => getStreetCaption(view, step, findTalkCaptions('Street', { view }, 'en'))),
-  ) as [string[], string[]]
-  const frames = (
-    await Promise.all([
-      ...question.map((caption, step) => renderQuestionFrames(step, [2.4, 2, 3][step]!, caption)),
-      ...answer.slice(1, 8).map((caption, at) => renderAnswerFrame(at + 1, at === 6 ? 4 : 0.8, caption)),
-    ])
-  ).flat()
+  const frames = [...renderView('question', [2.4, 2, 3]), ...renderView('answer', [1.6, 2.4, 4])]
   const all = frames.reduce((sum, { lasts }) => sum + lasts, 0)
   const starts = frames.map((_, at) => (frames.slice(0, at).reduce((sum, { lasts }) => sum + lasts, 0) / all) * 100)
   const title = renderShape(
@@ -120,7 +119,7 @@ export async function renderNightAnimation(): Promise<string> {
   const rules: string[] = []
   const drawn = parts.map((part, number) => {
     const shown = frames.map(frame => part === title || frame.parts.includes(part))
-    const outlines = convertTextToPaths(part, fonts, Number(/letter-spacing="([^"]*)"/.exec(part)?.[1] ?? 0))
+    const outlines = convertTextToPaths(part, fonts)
     if (shown.every(Boolean)) return outlines
     const keyframes = shown.flatMap((isShown, at) =>
       isShown === shown[at - 1] ? [] : [`${starts[at]!.toFixed(2)}%{opacity:${Number(isShown)}}`],

@@ -1,44 +1,28 @@
 <script setup lang="ts">
-import type { StreetView } from '../../talk/components/street/steps.ts'
 import { computed, onMounted, shallowRef } from 'vue'
-import { useIsSlideActive, useNav, useSlideContext } from '../../packages/client/src/slide/client.ts'
+import { useNav, useSlideContext } from '../../packages/client/src/slide/client.ts'
 import { getDeckLanguage } from '../../packages/client/src/slide/deck-language.ts'
 import { useCaptions } from '../../packages/client/src/slide/useCaptions.ts'
-import { usePortrait } from '../../packages/client/src/slide/usePortrait.ts'
-import { useSinglePagePrint } from '../../packages/client/src/slide/useSinglePagePrint.ts'
-import { useSteps } from '../../packages/client/src/slide/useSteps.ts'
 import { getClusterPageUrl, hasClusterPage } from '../../packages/live/src/ui/cluster-page-url.ts'
-import { needsSecondLine } from '../../packages/scenes/src/illustration/frame-parts.ts'
 import SteppedIllustration from '../../packages/scenes/src/illustration/SteppedIllustration.vue'
-import { drawNightQuestion } from '../../talk/components/illustrations/night-question.ts'
-import { getExercisesLabel, getStreetLabels } from '../../talk/components/street/labels.ts'
-import { getStreetCaption, neighbours, STREET_STEPS } from '../../talk/components/street/steps.ts'
-import { StreetPicture } from '../../talk/components/street/StreetPicture.ts'
+import { getExercisesLabel } from '../../talk/components/illustrations/morning-after.ts'
+import { drawStreet } from '../../talk/components/illustrations/street.ts'
 
-/**
- * The street where the talk's night story takes place, with eight windows, a clock and four machines: `<Street
- * view="answer" />`.
- */
-const props = withDefaults(defineProps<{ view?: StreetView }>(), { view: 'question' })
+/** The talk's opening question, its answer, or the morning after: `<Street view="answer" />`. */
+const props = withDefaults(defineProps<{ view?: 'question' | 'answer' | 'morning' }>(), { view: 'question' })
 
-const words = getStreetLabels(getDeckLanguage())
-const captions = useCaptions(`Street/${props.view}`)
-const isQuestion = props.view === 'question'
-const viewMoments = STREET_STEPS[props.view]
-const clicks = useSteps(isQuestion ? 0 : viewMoments.length - 1)
-const isSinglePagePrint = useSinglePagePrint()
-/** On a single printed page, the answer has all its windows lit. */
-const step = computed(() => (isSinglePagePrint.value && props.view === 'answer' ? neighbours.length : clicks.value))
-const lit = computed(() => viewMoments[step.value]!.lit)
-
-const { $renderContext } = useSlideContext()
+const { $frontmatter } = useSlideContext()
 const { isPrintMode } = useNav()
-const isActive = useIsSlideActive()
-const isLive = computed(
-  () => !isPrintMode.value && isActive.value && ['slide', 'presenter'].includes($renderContext.value),
+const frames = computed(() => drawStreet(getDeckLanguage(), false, props))
+
+/** The morning has one step, which shows all of the slide's captions. */
+const captions = useCaptions(`Street/${props.view}`)
+const laterCaptions = computed(() =>
+  (captions.value ?? [])
+    .slice(1)
+    .map(caption => ` ${caption}`)
+    .join(''),
 )
-/** On a portrait phone, the caption moves below the slide. */
-const isBelow = usePortrait(computed(() => !isQuestion && isLive.value && $renderContext.value === 'slide'))
 
 /** Link to the site's exercises. A PDF is printed from a local server, so it needs the site's public URL. */
 const exercisesLink = shallowRef<{ url: string; href: string }>()
@@ -54,30 +38,70 @@ onMounted(() => {
 </script>
 
 <template>
-  <SteppedIllustration v-if="isQuestion" name="Street/question" :frames="drawNightQuestion(getDeckLanguage())" />
-  <div
-    v-else
-    class="street takes-height"
-    :class="[view, { 'live': isLive, 'long-captions': captions?.some(needsSecondLine) }]"
-  >
-    <ol v-if="lit" class="sr-only">
-      <li v-for="at of lit" :key="at">{{ words.names[at - 1] }}: {{ words.actions[at - 1] }}</li>
-    </ol>
-    <StreetPicture :view :step :language="getDeckLanguage()" />
-    <Teleport to="body" :disabled="!isBelow">
-      <p class="street-caption step-caption" :class="{ 'below view-caption': isBelow }" aria-live="polite">
-        {{ getStreetCaption(view, step, captions) }}
-        <component
-          :is="exercisesLink ? 'a' : 'span'"
-          v-if="view === 'morning' && step > 0"
-          class="exercises"
-          :href="exercisesLink?.href"
-        >
+  <div v-if="view === 'morning'" class="street-morning" :class="{ 'fills-slide': $frontmatter.layout === 'end' }">
+    <SteppedIllustration name="Street/morning" :frames>
+      <template #after-caption>
+        {{ laterCaptions }}
+        <component :is="exercisesLink ? 'a' : 'span'" class="street-exercises" :href="exercisesLink?.href">
           {{ getExercisesLabel(getDeckLanguage(), exercisesLink?.url, isPrintMode) }}
         </component>
-      </p>
-    </Teleport>
+      </template>
+    </SteppedIllustration>
   </div>
+  <SteppedIllustration v-else :name="`Street/${view}`" :frames />
 </template>
 
-<style src="../../talk/components/street/street.css"></style>
+<style>
+.street-morning {
+  /* The sun takes its time. */
+  --motion: 2s;
+
+  display: contents;
+
+  /* It rises from behind the horizon, which is the picture's lower edge. */
+  .picture-step {
+    clip-path: inset(0 -100%);
+  }
+}
+
+.street-exercises {
+  display: block;
+  width: fit-content;
+  font: 600 19px/28px var(--font-mono);
+}
+
+/* On the closing slide, the sky fills the frame and the title stands above the sun. */
+.slidev-layout.podium.framed:has(.street-morning.fills-slide):has(.slide-text:empty) {
+  background: var(--actor-kube-scheduler-soft);
+
+  > .slide-head {
+    height: 0;
+  }
+
+  .slide-title {
+    position: absolute;
+    z-index: 1;
+    bottom: 366px;
+    right: var(--margin);
+    left: 376px;
+  }
+
+  h1 {
+    --size: 46px;
+    --leading: 1.22;
+    --weight: 750;
+  }
+
+  .sentence {
+    display: block;
+  }
+
+  .sentence + .sentence:last-child {
+    color: var(--actor-kubelet);
+  }
+
+  .step-picture {
+    max-height: 470px;
+  }
+}
+</style>

@@ -10,7 +10,7 @@ const RE_FONT_SIZE = /(?<= font-size=")[\d.]+/g
 const PHONE = { width: 352, height: 410, fontSize: 12.02 }
 
 /** Raises the labels that a small phone would show too small. The portrait layouts leave room for that. */
-export function enlargeSmallText(svg: string, width: number, height: number): string {
+function enlargeSmallText(svg: string, width: number, height: number): string {
   const scale = Math.min(PHONE.width / width, PHONE.height / height)
   const minSize = Math.ceil((10 * PHONE.fontSize) / scale) / 10
   // Hinting would widen small labels beyond their boxes.

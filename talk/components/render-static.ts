@@ -4,19 +4,14 @@ import type {
   IllustrationFrame,
   Language,
   NodeQuestion,
-  PageStep,
   SlideConfig,
   StaticIllustrations,
 } from '#kubernetes/drawing'
-import type { StreetView } from './street/steps.ts'
 import { h } from 'vue'
 import { renderToString } from 'vue/server-renderer'
 import { addCaptions, escapeHtml, IllustrationSvg, loadNodeFeedback } from '#kubernetes/drawing'
-import { enlargeSmallText, renderPortrait } from './render-portrait.ts'
+import { renderPortrait } from './render-portrait.ts'
 import { StrandPicture } from './strand/StrandPicture.ts'
-import { getStreetLabels } from './street/labels.ts'
-import { getStreetCaption, STREET_STEPS } from './street/steps.ts'
-import { StreetPicture } from './street/StreetPicture.ts'
 
 /** The talk's cover, which is a night scene in both colour schemes. */
 async function renderCover({ component }: SlideConfig, language: Language): Promise<string | undefined> {
@@ -25,46 +20,6 @@ async function renderCover({ component }: SlideConfig, language: Language): Prom
   return svg
     .replace('class="strand"', 'class="strand night"')
     .replace('viewBox="0 0 980 552"', 'viewBox="32 16 916 456" width="916" height="456"')
-}
-
-async function renderStreet(
-  view: StreetView,
-  step: number,
-  language: Language,
-  isPortrait: boolean,
-  description: string,
-): Promise<string> {
-  const svg = await renderToString(h(StreetPicture, { view, step, language, isPortrait }))
-  return (isPortrait ? enlargeSmallText(svg, 664, 930) : svg)
-    .replace(
-      'class="street-picture"',
-      `xmlns="http://www.w3.org/2000/svg" class="street-picture${view === 'morning' ? '' : ' night'}"`,
-    )
-    .replace(
-      /viewBox="[^"]*" aria-hidden="true"/,
-      isPortrait
-        ? 'viewBox="20 66 664 930" width="664" height="930" role="img"'
-        : 'viewBox="36 8 1208 604" width="868" height="434" role="img"',
-    )
-    .replace('>', () => `><title>${escapeHtml(description)}</title>`)
-}
-
-function renderStreetSteps(view: StreetView, language: Language, captions?: string[]): Promise<PageStep[]> {
-  const { names, actions } = getStreetLabels(language)
-  const windows = actions.map((action, index) => `${names[index]!.replace('\n', ' ')} – ${action}.`)
-
-  return Promise.all(
-    STREET_STEPS[view].map(async ({ lit = 0 }, step) => {
-      // The slide keeps its question while the windows light up, but a page shows a caption only once.
-      const written = getStreetCaption(view, step, captions)
-      const caption = lit > 0 && written === getStreetCaption(view, step - 1, captions) ? windows[lit - 1] : written
-      const altText = [written, ...windows.slice(0, lit)].join(' ')
-
-      const wide = await renderStreet(view, step, language, false, altText)
-      const portrait = await renderStreet(view, step, language, true, altText)
-      return { frame: { wide, portrait }, caption, altText }
-    }),
-  )
 }
 
 async function renderFrame(frame: IllustrationFrame, isNight: boolean, isWide: boolean): Promise<string> {
@@ -92,15 +47,13 @@ async function renderIllustration(
   captions?: string[],
   definition?: IllustrationDefinition,
 ): ReturnType<StaticIllustrations['render']> {
-  if (component === 'Street' && props.view !== 'question')
-    return renderStreetSteps((props as { view: StreetView }).view, language, captions)
   if (!definition) return undefined
 
   const { draw, portraitBox, isFullBleed = false } = definition
   const steps = addCaptions(draw(language, false, props), captions)
   const portraitFrames = draw(language, true, props)
 
-  const isNight = night !== undefined || component === 'Street'
+  const isNight = night !== undefined || (component === 'Street' && props.view !== 'morning')
   const { asks } = props as { asks?: NodeQuestion }
   const feedback = steps[0]!.parts.some(part => part.choice) ? await loadNodeFeedback(language, asks) : undefined
 

@@ -21,18 +21,17 @@ const SLIDES: Record<string, SlideConfig> = {
   diagram: { diagram: 'own-nodes' },
 }
 
-/** Runs in the page. The street's picture reaches behind the caption's first line, where it draws nothing. */
+/** Runs in the page. */
 function measurePages() {
   return Array.from(document.querySelectorAll('.print-slide-container:has(.step-caption)'), page => {
     const getBox = (selector: string) => page.querySelector(selector)!.getBoundingClientRect()
-    const picture = getBox('.picture-step, .street-picture, .terminal, svg.diagram')
+    const picture = getBox('.picture-step, .terminal, svg.diagram')
     const caption = getBox('.step-caption')
-    const pictureBottom = picture.bottom - (page.querySelector('.street') ? 28 : 0)
 
     return {
       title: page.querySelector('h1')!.textContent,
       pictureHeight: Math.round(picture.height),
-      coversPicture: caption.top < pictureBottom - 1,
+      coversPicture: caption.top < picture.bottom - 1,
       coversFooter: caption.bottom > getBox('.slide-footer').top,
     }
   })
@@ -40,7 +39,7 @@ function measurePages() {
 
 it('fits a caption of two lines between each kind of picture and a footer with a logo', async () => {
   const sections = Object.entries(SLIDES).map(([id, { component }]) => {
-    const list = component === 'TerminalSession' ? `1. ${LONG}` : `1. ${LONG}\n2. ${SHORT}`
+    const list = component === 'TerminalSession' || component === 'Street' ? `1. ${LONG}` : `1. ${LONG}\n2. ${SHORT}`
     return `## ${id}\n\n<!-- slide: captions -->\n${list}\n`
   })
   const folder = createProject({
@@ -65,5 +64,5 @@ it('fits a caption of two lines between each kind of picture and a footer with a
   const out = join(folder, 'captions.pdf')
   await exportPdf({ entry, out })
   const { pages: printed } = await readPdf(readFileSync(out))
-  expect(printed.find(text => text.includes('street'))).toContain('kubelet')
+  expect(printed.find(text => text.includes('street'))).toContain('Ni fleurs')
 })

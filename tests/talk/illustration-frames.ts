@@ -24,13 +24,12 @@ export const ILLUSTRATION_VIEWS = [...DEFINITIONS].flatMap(([component, definiti
   return Object.entries(views).map(([view, clicks]) => ({ component, props: getViewProps(component, view), clicks }))
 })
 
-/** Returns undefined for a picture that isn't made of frames, such as the street's other views. */
+/** Returns undefined for a component that isn't an illustration. */
 export function getIllustrationFrames(
   component: string,
   props: Props,
   language: string,
 ): IllustrationFrame[] | undefined {
-  if (component === 'Street' && props.view !== 'question') return undefined
   return DEFINITIONS.get(component)?.draw(language, false, props)
 }
 

@@ -9,7 +9,7 @@ import { loadScene } from '../../packages/kubernetes/src/scene-files/presenter-c
 import { loadBlockFrames } from '../../packages/live/src/scene-block/load-scene-block.ts'
 import { playScene } from '../../packages/scenes/src/frames/play.ts'
 import { POD_B_IP } from '../../talk/components/illustrations/addresses.ts'
-import { STREET_NODES, STREET_STEPS } from '../../talk/components/street/steps.ts'
+import { QUESTION_STEPS } from '../../talk/components/illustrations/night-question.ts'
 import { getIllustrationFrames } from './illustration-frames.ts'
 
 const STORY = ['A on node-1', 'B on node-2', 'C on node-4']
@@ -44,6 +44,7 @@ it.each(['deployment-life', 'first-visit', 'node-silent', 'node-lost'])(
 
 it.each([
   ['NodeJars', { tells: 'no-room' }],
+  ['CloudControllers', {}],
   ['ControlPlaneOutage', {}],
 ])('the illustration %s follows the story', (component, props) => {
   const frames = getIllustrationFrames(component, props, 'en')!
@@ -69,8 +70,10 @@ it.each(['deployment-life', 'first-visit'])('the scene %s leaves out node-3, whi
 })
 
 it('the street follows the story', () => {
-  const steps = Object.values(STREET_STEPS).flat()
-  const placements = steps.flatMap(({ pods }) => pods.map((pod, index) => `${pod?.letter} on ${STREET_NODES[index]}`))
+  const nodes = ['node-1', 'node-2', 'node-4', 'node-5']
+  const placements = QUESTION_STEPS.flatMap(({ pods }) =>
+    pods.map(({ letter }, index) => `${letter} on ${nodes[index]}`),
+  )
 
   expect(filterStoryPods(placements)).toEqual(STORY)
 })

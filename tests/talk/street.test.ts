@@ -1,29 +1,39 @@
+import type { IllustrationPart } from '#scenes/illustration'
 import { expect, it } from 'vitest'
-import { h } from 'vue'
-import { renderToString } from 'vue/server-renderer'
 import { switchNode } from '#cluster/kubelet'
 import { operate, pass } from '#cluster/simulation'
 import { findTalkCaptions } from '../../packages/cli/src/slidev/borrow-captions.ts'
 import { measureText } from '../../packages/scenes/src/draw/text-metrics.ts'
 import { running } from '../../packages/scenes/src/frames/example-cluster.ts'
-import { getExercisesLabel, getStreetLabels } from '../../talk/components/street/labels.ts'
-import { getStreetCaption, STREET_STEPS } from '../../talk/components/street/steps.ts'
-import { StreetPicture } from '../../talk/components/street/StreetPicture.ts'
+import { getExercisesLabel } from '../../talk/components/illustrations/morning-after.ts'
+import { NIGHT_LOOPS } from '../../talk/components/illustrations/night-house.ts'
+import { drawStreet } from '../../talk/components/illustrations/street.ts'
 
 /** Each window's name and action, and the message in the simulator's trace that it stands for. */
 const WINDOWS = [
-  ['node lifecycle controller taints node-2', 'node-controller patch nodes'],
-  ['EndpointSlice controller crosses B off the list', 'endpoint-slice-controller update endpointslices'],
-  ['kube-proxy stops traffic to B', 'kube-proxy iptables-restore'],
-  ['taint-eviction controller evicts B', 'delete pods'],
-  ['ReplicaSet controller creates pod N', 'replicaset-controller create pods'],
-  ['kube-scheduler binds N to node-5', 'kube-scheduler create pods/binding'],
-  ['kubelet starts N', 'kubelet patch pods/status'],
+  ['notices node lifecycle controller', 'node-controller patch nodes'],
+  ['crosses off EndpointSlice controller', 'endpoint-slice-controller update endpointslices'],
+  ['rewrites kube-proxy', 'kube-proxy iptables-restore'],
+  ['evicts taint-eviction controller', 'delete pods'],
+  ['replaces ReplicaSet controller', 'replicaset-controller create pods'],
+  ['places kube-scheduler', 'kube-scheduler create pods/binding'],
+  ['starts kubelet', 'kubelet patch pods/status'],
 ] as const
 
+const draw = (view: string, language = 'en') => drawStreet(language, false, { view })
+const listTexts = ({ shapes }: IllustrationPart) => shapes.flat().filter(shape => shape.is === 'text')
+const readText = (...parts: IllustrationPart[]) =>
+  parts
+    .flatMap(listTexts)
+    .map(({ text }) => text)
+    .join(' ')
+
+function listNamedWindows(step: number, language = 'en'): IllustrationPart[] {
+  return draw('answer', language)[step]!.parts.filter(({ id }) => id.startsWith('loop-'))
+}
+
 it('lights the windows in the order in which the simulated components act', () => {
-  const { names, actions } = getStreetLabels('en')
-  expect(names.map((name, at) => `${name.replace('\n', ' ')} ${actions[at]}`)).toEqual(WINDOWS.map(([label]) => label))
+  expect(listNamedWindows(2).map(part => readText(part))).toEqual(WINDOWS.map(([label]) => label))
 
   const cluster = running({ serviceType: 'NodePort' })
   const start = cluster.trace.at(-1)!.id
@@ -40,19 +50,16 @@ it('lights the windows in the order in which the simulated components act', () =
 })
 
 it.each(['en', 'fr'] as const)('has one caption per step, and labels that fit the windows (%s)', language => {
-  const { names, actions } = getStreetLabels(language)
-  for (const view of ['question', 'answer', 'morning'] as const) {
-    const captions = findTalkCaptions('Street', { view }, language)
-    const shown = STREET_STEPS[view].map((_, step) => getStreetCaption(view, step, captions))
-    expect([...new Set(shown)], view).toEqual(captions)
-  }
-  expect(names.flatMap(name => name.split('\n')).filter(line => measureText(line, 26, 700) > 208)).toEqual([])
-  expect(actions.filter(action => measureText(action, 26, 560) > 248)).toEqual([])
+  for (const view of ['question', 'answer', 'morning'])
+    expect(findTalkCaptions('Street', { view }, language), view).toHaveLength(draw(view).length)
+
+  const labels = listNamedWindows(2, language).flatMap(listTexts)
+  expect(labels.filter(({ text, size, weight }) => measureText(text, size, weight) > 160)).toEqual([])
 })
 
 it('points to the exercises with a URL that fits, or else a link without it', () => {
   expect(getExercisesLabel('en', 'example.org/play')).toBe('Exercises: example.org/play')
-  expect(getExercisesLabel('en', 'training.example.org/courses/kubernetes/architecture/play')).toBe('Try the exercises')
+  expect(getExercisesLabel('en', `training.example.org/${'courses/'.repeat(6)}play`)).toBe('Try the exercises')
 })
 
 it('also points to the handout in print', () => {
@@ -67,26 +74,46 @@ it.each(['en', 'fr'] as const)('suggests a local cluster, and no site, if there 
   }
 })
 
-it('sets the answer’s clock and pods by the last window that is lit', () => {
-  const steps = STREET_STEPS.answer.map(({ clock, pods }) => `${clock} ${pods[1]?.state} ${pods[3]?.state ?? 'none'}`)
+it('names one floor with each click, from left to right', () => {
+  expect([0, 1, 2].map(step => listNamedWindows(step).length)).toEqual([0, 3, 7])
 
-  expect([...new Set(steps)]).toEqual([
-    '3:07:00 lost none',
-    '3:07:50 lost none',
-    '3:12:50 gone none',
-    '3:12:50 gone pending',
-    '3:12:52 gone new',
-  ])
+  for (const floor of [listNamedWindows(1), listNamedWindows(2).slice(3)]) {
+    const places = floor.toSorted((a, b) => a.turn! - b.turn!).map(part => listTexts(part)[0]!.x)
+
+    expect(new Set(floor.map(({ turn }) => turn)).size).toBe(floor.length)
+    expect(places).toEqual(places.toSorted((a, b) => a - b))
+  }
 })
 
-it('names kube-controller-manager only in the answer’s last step', async () => {
-  const pictures = STREET_STEPS.answer.map((_, step) =>
-    renderToString(h(StreetPicture, { view: 'answer', step, language: 'en' })),
-  )
+it('shows beside each floor when its first loop acted', () => {
+  const times = draw('answer').map(({ parts }) => readText(...parts).match(/\d:\d\d:\d\d/g) ?? [])
 
-  expect((await Promise.all(pictures)).findIndex(svg => svg.includes('>kube-controller-manager<'))).toBe(7)
+  expect(times).toEqual([[], [NIGHT_LOOPS[0]!.at], [NIGHT_LOOPS[0]!.at, NIGHT_LOOPS[3]!.at]])
+})
+
+it('names kube-controller-manager only in the answer’s last step, and marks its four controllers', () => {
+  const steps = draw('answer')
+  const shapes = steps[2]!.parts.find(({ id }) => id === 'manager')!.shapes.flat()
+
+  expect(steps.findIndex(({ parts }) => readText(...parts).includes('kube-controller-manager'))).toBe(2)
+  // The fifth symbol is on the roof.
+  expect(shapes.filter(shape => shape.is === 'symbol')).toHaveLength(5)
+})
+
+it.each(['question', 'answer'])('has your bed in the top right window of the %s', view => {
+  const { parts } = draw(view).at(view === 'question' ? -1 : 0)!
+  const texts = parts.flatMap(listTexts)
+  const you = texts.find(({ text }) => text === 'you')!
+  const robots = texts.filter(({ text }) => text === '?')
+  const lowerFloor = Math.max(...robots.map(({ y }) => y))
+
+  expect(you.y).toBeLessThan(lowerFloor)
+  expect(robots.filter(({ x, y }) => y < lowerFloor && x < you.x)).toHaveLength(3)
 })
 
 it('still shows the lost B in the question’s last step, which the PDF prints', () => {
-  expect(STREET_STEPS.question.map(({ pods }) => pods[1]?.state)).toEqual(['runs', 'lost', 'lost'])
+  const { parts, isPrinted } = draw('question').at(-1)!
+
+  expect(isPrinted).toBe(true)
+  expect(readText(...parts)).toContain('died at 3:07 B')
 })

@@ -17,7 +17,7 @@ it.each([
   '<Street :view="view" />',
 ])('%j can show any illustration with its captions', markup => {
   expect(borrow(markup)?.FourWords).toHaveLength(4)
-  expect(borrow(markup)?.['Street/morning']).toHaveLength(2)
+  expect(borrow(markup)?.['Street/morning']).toHaveLength(1)
 })
 
 it('lends the captions to a custom layout', () => {

@@ -6,6 +6,7 @@ import {
   createSymbol,
   createText,
   defineIllustration,
+  drawBoardTab,
   drawNoticeBoard,
   edge,
   getColour,
@@ -15,15 +16,7 @@ import {
   paper,
   soft,
 } from '#kubernetes/drawing'
-import {
-  drawCommand,
-  drawDisc,
-  drawHeader,
-  drawHexagon,
-  drawName,
-  getSolidPaint,
-  getTintedPaint,
-} from './component-shapes.ts'
+import { drawCommand, drawDisc, drawHexagon, getSolidPaint, getTintedPaint } from './component-shapes.ts'
 import { drawArrow, drawBold, drawCentredLines, joinLines } from './shapes.ts'
 
 /** `nodes` are the centres of the Node cards. */
@@ -57,8 +50,7 @@ function drawBoard(board: Box, t: MessageFormatter): Shape[] {
   const onEtcd = getColour('etcd', 'on')
 
   return [
-    drawHeader({ x: 0, y: y - 40, w: 210, h: 50 }, api),
-    ...drawName('kube-apiserver', [105, y - 19], joinLines(t('api-server')), getColour('kube-apiserver', 'on'), 23),
+    ...drawBoardTab(board, joinLines(t('api-server'))).shapes,
     ...drawNoticeBoard(board),
     createRect(0, y + h + 6, w + 4, 33, { fill: getColour('etcd') }),
     createSymbol('etcd', 14, y + h + 11, 23, onEtcd),

@@ -1,5 +1,4 @@
 import type { Box, IllustrationFrame, IllustrationPart, Language, MessageFormatter, Shape } from '#kubernetes/drawing'
-import type { StreetPod, StreetStep } from '../street/steps.ts'
 import type { Point } from './component-shapes.ts'
 import {
   createCross,
@@ -7,6 +6,7 @@ import {
   createPath,
   createRect,
   createText,
+  drawSleep,
   edge,
   getColour,
   getMessages,
@@ -14,18 +14,52 @@ import {
   ink,
   measureText,
   moveParts,
-  paper,
-  raised,
   red,
   round,
   served,
   showBetween,
   soft,
 } from '#kubernetes/drawing'
-import { neighbours, STREET_STEPS } from '../street/steps.ts'
-import { drawHexagon, drawPanel, FAILED_PAINT, getSolidPaint, getTintedPaint } from './component-shapes.ts'
+import { drawHexagon, FAILED_PAINT, getSolidPaint, getTintedPaint } from './component-shapes.ts'
 import { drawIcon } from './icons.ts'
+import {
+  drawBed,
+  drawDarkWindow,
+  drawHouse,
+  drawRoof,
+  drawStranger,
+  NIGHT_LOOPS,
+  ROOF_HEIGHT,
+  WINDOWS_PER_FLOOR,
+  YOUR_WINDOW,
+} from './night-house.ts'
 import { drawBold, drawMachine } from './shapes.ts'
+
+interface StreetPod {
+  letter: string
+  state: 'runs' | 'new' | 'lost'
+}
+
+interface StreetStep {
+  clock: string
+  /** Times that the clock runs through first. */
+  passing?: string[]
+  /** One for each machine, from the left. */
+  pods: StreetPod[]
+}
+
+const createPod = (letter: string, state: StreetPod['state'] = 'runs'): StreetPod => ({ letter, state })
+
+export const QUESTION_STEPS: StreetStep[] = [
+  { clock: '3:06', pods: [createPod('A'), createPod('B'), createPod('C')] },
+  { clock: '3:07', pods: [createPod('A'), createPod('B', 'lost'), createPod('C')] },
+  {
+    clock: '3:13',
+    // B stays, so that this step tells the whole story in a PDF.
+    pods: [createPod('A'), createPod('B', 'lost'), createPod('C'), createPod('N', 'new')],
+    passing: ['3:07', '3:08', '3:09', '3:10', '3:11', '3:12'],
+  },
+]
 
 /** `house` is an offset. `sign`, the heartbeat, is relative to a machine's lower left corner. */
 const LANDSCAPE_LAYOUT = {
@@ -49,51 +83,39 @@ type NightContext = typeof LANDSCAPE_LAYOUT & { t: MessageFormatter }
 
 const MACHINE_HEIGHT = 142
 const WINDOW = { w: 106, h: 64 }
-const ROOF = 'M372 32L416 0H824L868 32z'
+const WALLS = { x: 387, y: ROOF_HEIGHT, w: 466, h: 151 }
 const MOON = 'var(--moon)'
+const ROBOT_SIZE = 58
 /** The windows light up one by one, while the clock runs. */
-const REPAIRED_TURN = neighbours.length + 1
+const REPAIRED_TURN = NIGHT_LOOPS.length + 1
 
 function getWindowBox(index: number): Box {
-  return { ...WINDOW, x: 396 + (index % 4) * 114, y: 40 + Math.floor(index / 4) * 71 }
+  return { ...WINDOW, x: 396 + (index % WINDOWS_PER_FLOOR) * 114, y: 40 + Math.floor(index / WINDOWS_PER_FLOOR) * 71 }
 }
 
-function drawHouse(t: MessageFormatter): IllustrationPart {
-  const windows = neighbours.map((_, index) => {
-    const { x, y, w, h } = getWindowBox(index)
-    return [
-      createRect(x, y, w, h, { r: 5, fill: paper, stroke: edge, width: 1.5 }),
-      createPath(`M${x + w / 2} ${y}v${h}M${x} ${y + h / 2}h${w}`, { stroke: edge, width: 1.5 }),
-    ]
+function drawDarkHouse(t: MessageFormatter): IllustrationPart {
+  const windows = NIGHT_LOOPS.map(({ window }) => {
+    const box = getWindowBox(window)
+    const { x, y, w, h } = box
+    const bars = `M${x + w / 2} ${y}v${h}M${x} ${y + h / 2}h${w}`
+    return [drawDarkWindow(box), createPath(bars, { stroke: edge, width: 1.5 })]
   })
-  const yours = getWindowBox(neighbours.length)
-  const bed = `M${yours.x + 10} ${yours.y + 32}v27m0 -7h86v7m0 -7q0 -13 -14 -13h-40q-8 0 -8 13m-19 -9a6.5 6.5 0 1 1 0 0.1`
+  const yours = getWindowBox(YOUR_WINDOW)
 
   return createPart('house', [
-    createRect(387, 32, 466, 151, { r: 0, fill: raised, stroke: edge, width: 2 }),
+    drawHouse(WALLS),
     createPath('M338 2a16 16 0 1 0 16 24a20 20 0 0 1 -16 -24z', { fill: MOON }),
-    createPath(ROOF, { fill: edge }),
     ...windows,
-    drawPanel(yours, { fill: paper, stroke: ink }, 5),
-    createPath(bed, { stroke: ink, width: 2.5 }),
-    drawBold(yours.x + 22, yours.y + 18, 'zZ', 20, soft),
-    createText(yours.x + yours.w - 9, yours.y + 25, t('you'), { anchor: 'end', size: 22, weight: 700 }),
+    drawDarkWindow(yours),
+    drawBed([yours.x + yours.w / 2, yours.y + yours.h - 4]),
+    drawSleep([yours.x + 14, yours.y + 29], 24),
+    createText(yours.x + yours.w - 7, yours.y + 25, t('you'), { anchor: 'end', size: 22, weight: 700 }),
   ])
 }
 
-/** A robot's silhouette: a program that the talk hasn't named yet. */
-function drawLitWindow(index: number): IllustrationPart {
-  const box = getWindowBox(index)
-  const x = box.x + box.w / 2
-  const fill = HIGHLIGHT.text
-  const shapes = [
-    drawPanel(box, HIGHLIGHT, 5),
-    createPath(`M${x} ${box.y + 7}v46M${x - 24} ${box.y + 31}h48`, { stroke: fill, width: 5 }),
-    createRect(x - 20, box.y + 15, 40, 31, { fill }),
-    createPath(`M${x - 28} ${box.y + box.h}q0 -14 14 -14h28q14 0 14 14z`, { fill }),
-    drawBold(x, box.y + 31, '?', 23, MOON),
-  ]
-  return createPart(`window-${index}`, shapes, { turn: index })
+function drawWakingWindow(window: number, turn: number): IllustrationPart {
+  const { silhouette, mark } = drawStranger(getWindowBox(window), ROBOT_SIZE)
+  return createPart(`window-${turn}`, [silhouette, mark], { turn })
 }
 
 function drawStatus(time: string, count: number, t: MessageFormatter): IllustrationPart {
@@ -160,29 +182,29 @@ export function drawNightQuestion(language: Language, isPortrait = false): Illus
   const t = getMessages('illustrations.street', language)
   const context = { ...(isPortrait ? PORTRAIT_LAYOUT : LANDSCAPE_LAYOUT), t }
   const roof = [
-    createPath(ROOF, { fill: MOON }),
-    drawBold(620, 16, t('programs', { count: neighbours.length }), 24, HIGHLIGHT.text),
+    drawRoof(WALLS, MOON),
+    drawBold(620, 16, t('programs', { count: NIGHT_LOOPS.length }), 24, HIGHLIGHT.text),
   ]
   const lights = [
-    ...neighbours.map((_, index) => drawLitWindow(index)),
-    createPart('roof', roof, { turn: neighbours.length }),
+    ...NIGHT_LOOPS.map(({ window }, turn) => drawWakingWindow(window, turn)),
+    createPart('roof', roof, { turn: NIGHT_LOOPS.length }),
   ]
 
-  return STREET_STEPS.question.map(step => {
-    const { clock, pods, passing, isOff } = step
-    const count = pods.filter(pod => pod?.state !== 'lost').length
+  return QUESTION_STEPS.map(step => {
+    const { clock, pods, passing } = step
+    const count = pods.filter(pod => pod.state !== 'lost').length
     const getTurn = (minute: number) => (minute * REPAIRED_TURN) / passing!.length
 
     return {
       parts: [
         { ...drawStatus(clock, count, t), turn: passing && REPAIRED_TURN },
-        ...moveParts([drawHouse(t), ...(passing ? lights : [])], context.house),
+        ...moveParts([drawDarkHouse(t), ...(passing ? lights : [])], context.house),
         ...drawMachines(step, context),
       ],
       overlays: passing?.map((time, minute) =>
         showBetween(getTurn(minute), getTurn(minute + 1), drawStatus(time, count - 1, t)),
       ),
-      isPrinted: isOff,
+      isPrinted: pods.some(({ state }) => state === 'lost'),
     }
   })
 }

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import { drawInEnglish, getArrivalTime, getStartTime } from '../../../packages/components/test/chart-timing.ts'
 import { playScene } from '../../../packages/scenes/src/frames/play.ts'
 import { getStepDuration } from '../../../packages/scenes/src/player/usePlayback.ts'
-import { neighbours } from '../../../talk/components/street/steps.ts'
+import { NIGHT_LOOPS } from '../../../talk/components/illustrations/night-house.ts'
 import lost from '../../../talk/scenes/node-lost.ts'
 import silent from '../../../talk/scenes/node-silent.ts'
 
@@ -27,7 +27,7 @@ it('has the times that the answer’s windows show', () => {
     return new Date(1000 * (timeOfDay! + now)).toISOString().slice(12, 19)
   })
 
-  expect(neighbours.map(({ at }) => at)).toEqual(times)
+  expect(NIGHT_LOOPS.map(({ at }) => at)).toEqual(times)
 })
 
 it('still reports the node as Ready while it has no power', () => {

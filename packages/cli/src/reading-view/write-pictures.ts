@@ -11,7 +11,7 @@ const RE_STYLE_SHEET = /^<svg[^>]* class="(?:svg-)?(drawing|diagram)\b/
 /** Each rule of diagram.css needs such a class. The style sheet is larger than most pictures. */
 const RE_DIAGRAM_CLASS = / class="[^"]*diagram/
 const TEXT_CSS =
-  ':is(.view-still,.picture-step,.street-picture){font:500 18px var(--font-sans);fill:var(--ink)}.night{background:var(--paper)}'
+  ':is(.view-still,.picture-step){font:500 18px var(--font-sans);fill:var(--ink)}.night{background:var(--paper)}'
 
 /** Styles a file that is shown as an image, without JavaScript. Nested CSS has `&`, which XML allows only in CDATA. */
 export async function createStyleTag(svg: string): Promise<string> {

@@ -31,6 +31,7 @@ it.each<SlideConfig>([
   ILLUSTRATION,
   { diagram: 'core-components' },
   { component: 'Street', props: { view: 'question' } },
+  { component: 'Street', props: { view: 'answer' } },
 ])('moves each caption from the text to its own frame: %j', async config => {
   const { lines, steps, captions } = await readSection(CAPTIONS, config)
   expect(lines).toEqual(['PICTURE'])
@@ -46,11 +47,6 @@ it('keeps the captions that no picture shows, without the cues', async () => {
 it("doesn't take a component's unmarked list for captions", async () => {
   const { lines } = await readSection('- One\n- Two', { ...ILLUSTRATION, steps: [[], []] })
   expect(lines).toEqual(['PICTURE', 'One', 'Two'])
-})
-
-it("gives each window of the street's answer a caption of its own", async () => {
-  const { captions } = await readSection('Text.', { component: 'Street', props: { view: 'answer' } })
-  expect(new Set(captions).size).toBe(8)
 })
 
 it.each([

@@ -1,5 +1,5 @@
 import type { VNode } from 'vue'
-import { Comment, Fragment, isVNode } from 'vue'
+import { Comment, Fragment, h, isVNode } from 'vue'
 import { preventHyphenBreaks } from '../locales/prevent-hyphen-breaks.ts'
 
 /** A slide's heading and its remaining content. */
@@ -14,6 +14,19 @@ function flatten(nodes: unknown): VNode[] {
     if (!isVNode(node) || node.type === Comment) return []
     return node.type === Fragment ? flatten(node.children) : [node]
   })
+}
+
+const RE_SENTENCE = /.+?(?:[.!?] +|$)/gs
+
+/** Wraps each sentence of a plain heading in a `.sentence`, so that an illustration can set them apart. */
+export function wrapSentences(heading: VNode): VNode {
+  if (typeof heading.children !== 'string' || heading.dirs) return heading
+
+  const sentences = heading.children.match(RE_SENTENCE) ?? []
+  if (sentences.length < 2) return heading
+
+  const spans = sentences.map(sentence => h('span', { class: 'sentence' }, sentence))
+  return h('h1', heading.props, spans)
 }
 
 /** Extracts the first `h1` from slot content, so that a layout can position it separately. */

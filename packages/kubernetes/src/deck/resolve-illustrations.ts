@@ -359,10 +359,9 @@ async function createIllustration(slide: SlideConfig, language: Language): Promi
   }
 }
 
-/** A component has a caption before its first click and one per click, unless its clicks lead up to one answer. */
-function getCaptionCounts({ component, props, steps }: SlideConfig): number[] {
+/** A component has a caption before its first click and one per click. A terminal has only one. */
+function getCaptionCounts({ component, steps }: SlideConfig): number[] {
   if (component === 'TerminalSession') return [1]
-  if (component === 'Street' && props?.view === 'answer') return [2]
   return steps ? [steps.length + 1] : []
 }
 

@@ -94,8 +94,10 @@ const isBelow = usePortrait(computed(() => live.value && caption.value !== undef
         :aria-live="live ? 'polite' : undefined"
       >
         <CaptionText :text="caption" />
+        <slot name="after-caption" />
       </figcaption>
     </Teleport>
+    <slot :step />
   </figure>
   <Teleport v-for="(page, nth) of pages" :key="page.id" :to="page">
     <SlideFrame layout="picture">

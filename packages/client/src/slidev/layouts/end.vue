@@ -3,6 +3,7 @@ import { useSlideContext } from '../../slide/client.ts'
 import SlideCredit from '../../slide/SlideCredit.vue'
 import SlideEnding from '../../slide/SlideEnding.vue'
 import SlideFrame from '../../slide/SlideFrame.vue'
+import { wrapSentences } from '../../slide/split-title.ts'
 
 defineOptions({ inheritAttrs: false })
 
@@ -10,7 +11,7 @@ const { $frontmatter } = useSlideContext()
 </script>
 
 <template>
-  <SlideFrame v-if="$frontmatter.framed" layout="picture" has-question-band>
+  <SlideFrame v-if="$frontmatter.framed" layout="picture" :format-title="wrapSentences" has-question-band>
     <slot />
     <template #aside>
       <slot name="picture" />

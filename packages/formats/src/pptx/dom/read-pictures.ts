@@ -13,7 +13,7 @@ import { markExported, REGION_MARGIN } from './read-region.ts'
 /** An author's own HTML and SVG may hide something in ways that we don't know. */
 const OUR_PICTURES =
   '.svg-drawing, .diagram, .foreign-diagram, figure.scene, .scene-box, .step-picture, .terminal-session, .marked-file, ' +
-  '.practice-task, .street, .strand, .cluster-map, .cheat-sheet, .verdict'
+  '.practice-task, .strand, .cluster-map, .cheat-sheet, .verdict'
 /** These lie on top of other content. */
 const LABELS = '.slide-map, .qr-code, .item-number, .slide-kicker, .slide-credit, .day-bar, .full-drawing > .slide-foot'
 /** PowerPoint gets slow with more. */

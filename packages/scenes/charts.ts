@@ -27,6 +27,7 @@ export {
   wrapAnywhere,
   wrapFittingText,
 } from './src/draw/charts/fit-text.ts'
+export { drawLoadBalancer } from './src/draw/charts/load-balancer.ts'
 export { drawLoopArc, getPhasePoint } from './src/draw/charts/loop-ring.ts'
 export {
   CHANGE,
@@ -45,17 +46,17 @@ export type { Table } from './src/draw/charts/output-table.ts'
 export { formatTable } from './src/draw/charts/output-table.ts'
 export type { LoopState } from './src/draw/charts/robot.ts'
 export { drawLoop, drawRobot, drawSleep } from './src/draw/charts/robot.ts'
+export { drawRoute, WATCH_DASH } from './src/draw/charts/routes.ts'
 export { drawStopwatch } from './src/draw/charts/stopwatch.ts'
 export { drawUnreadyPod } from './src/draw/charts/unready-pod.ts'
 export {
-  drawServiceBox,
+  drawCrowd,
   drawStripLabel,
   drawSuccessBadge,
   drawTimeStrip,
   drawTraffic,
   drawVisitorFigure,
-  drawVisitorLane,
   served,
 } from './src/draw/charts/visitors.ts'
-export { drawWheel } from './src/draw/charts/wheel.ts'
+export { drawSmallWheel, drawWheel } from './src/draw/charts/wheel.ts'
 export { fitsCommand, getCommandColumns, wrapColumns } from './src/draw/charts/workload-layout.ts'

@@ -99,7 +99,7 @@ en:
     again: 'No controller and no scheduler: the node handles it.'
   first-visit:
     list: This list changes whenever a pod becomes Ready, or stops being so.
-    rule: A NodePort Service also opens the same port on every node.
+    rule: The wheel stands for iptables or nftables rules.
     picks: It’s random, not round robin, so the counts are uneven.
   without-kube-proxy:
     stopped: The visitor gets the page, just as before.
@@ -236,7 +236,7 @@ fr:
     again: 'Ni contrôleur ni scheduler : le nœud s’en charge seul.'
   first-visit:
     list: Cette liste change dès qu’un pod devient prêt ou cesse de l’être.
-    rule: Un Service NodePort ouvre aussi le même port sur chaque nœud.
+    rule: La roue représente des règles iptables ou nftables.
     picks: C’est un tirage au sort, d’où ces totaux inégaux.
   without-kube-proxy:
     stopped: Le visiteur reçoit sa page, comme avant.

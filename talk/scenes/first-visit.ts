@@ -1,5 +1,5 @@
-import type { Pod, ServiceRulesChart, Simulation } from '#kubernetes/scenes'
-import { checkpoint, defineScene, getPodLetter, getShortName, listObjects, noInput, running } from '#kubernetes/scenes'
+import type { ServiceRulesChart, Simulation } from '#kubernetes/scenes'
+import { checkpoint, defineScene, getPodLetter, noInput, running } from '#kubernetes/scenes'
 import { nodes, port, slice, startTrafficStory } from './helpers/traffic-story.ts'
 import { listBackendPods, visitService, visitUntilForwarded } from './helpers/visitor-requests.ts'
 
@@ -9,12 +9,9 @@ const VISITOR_COUNT = 30
 const listOnEveryNode = (part: string) => nodes.map(node => `${node}/${part}`).join(',')
 
 function listEndpoints(cluster: Simulation): ServiceRulesChart['endpoints'] {
-  const backends = listBackendPods(cluster, 'node-1')
+  const pods = listBackendPods(cluster, 'node-1').map(name => getPodLetter(name))
 
-  return listObjects<Pod>(cluster, 'pods')
-    .filter(pod => backends.includes(getShortName(pod)))
-    .map(pod => ({ pod: getPodLetter(getShortName(pod)), address: pod.status!.podIP!, node: pod.spec.nodeName! }))
-    .sort((a, b) => a.node.localeCompare(b.node))
+  return pods.toSorted().map(pod => ({ pod }))
 }
 
 /** External requests reach three pods through a kernel rule, without passing any Kubernetes component. */
@@ -27,7 +24,7 @@ export default defineScene<null>({
     const cluster = running({ serviceType: 'NodePort' })
     const { recall, drawn, visited } = startTrafficStory(cluster)
     const endpoints = listEndpoints(cluster)
-    const chart = { type: 'service-rules', service: 'web', nodePort: port, endpoints, picks: [] } as const
+    const chart = { type: 'service-rules', service: 'web', endpoints, picks: [] } as const
 
     const listed = drawn(recall([`endpointslice-controller writes ${slice}`]))
     show('list', {}, { ...listed, chart: { ...chart, stage: 'listed' } })

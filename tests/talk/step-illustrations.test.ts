@@ -19,10 +19,11 @@ import {
 import { playScene } from '../../packages/scenes/src/frames/play.ts'
 import { getPodLetter } from '../../packages/scenes/src/frames/pod-letters.ts'
 import { addCaptions } from '../../packages/scenes/src/illustration/frame-parts.ts'
-import { CLUSTER_IP, POD_B_IP } from '../../talk/components/illustrations/addresses.ts'
+import { CLUSTER_IP, EXTERNAL_IP, POD_B_IP } from '../../talk/components/illustrations/addresses.ts'
 import { facts as checks } from '../../talk/components/illustrations/five-checks.ts'
 import { asks, chosen, jars, shop } from '../../talk/components/illustrations/node-jars/story.ts'
 import { drawYourGoal } from '../../talk/components/illustrations/your-goal.ts'
+import loadBalancer from '../../talk/scenes/load-balancer.ts'
 import { getCaptionedFrames, getIllustrationFrames, ILLUSTRATION_VIEWS } from './illustration-frames.ts'
 
 const file = readFileSync(join(import.meta.dirname, '../../snippets/web.yaml'), 'utf8')
@@ -224,11 +225,30 @@ it.each(['en', 'fr'] as const)('recalls both clues in the words that planted the
   expect(readNote('PowerCut', 'clue-1')).toHaveLength(2)
 })
 
-it('adds one job of the cloud-controller-manager per step, and ends with all three', () => {
-  const pieces = illustrations.CloudControllers!('en').map(({ parts }) =>
-    parts.map(({ id }) => id).filter(id => ['zone', 'route', 'balancer'].includes(id)),
-  )
-  expect(pieces).toEqual([['zone'], ['zone', 'route'], ['zone', 'route', 'balancer']])
+it('gets a load balancer from the cloud, then writes its address on the Service and lets visitors in', () => {
+  const steps = illustrations.CloudControllers!('en').map(frame => ({
+    addresses: listTexts(frame).filter(({ text }) => text === EXTERNAL_IP).length,
+    hasTraffic: frame.parts.some(({ shapes }) => shapes.flat().some(shape => shape.is === 'path' && shape.flows)),
+  }))
+
+  expect(steps).toEqual([
+    { addresses: 0, hasTraffic: false },
+    { addresses: 1, hasTraffic: false },
+    { addresses: 2, hasTraffic: true },
+  ])
+})
+
+it('gives the load balancer the address that the simulator’s cloud does', () => {
+  expect(playScene(loadBalancer).at(-1)!.cloud!.balancer!.address).toBe(EXTERNAL_IP)
+})
+
+it('keeps the load balancer while the control plane is down, and fails visitors only once a node is lost', () => {
+  expect(listShownLabels('ControlPlaneOutage', ['load balancer', '67%'])).toEqual([
+    ['load balancer'],
+    ['load balancer'],
+    ['load balancer'],
+    ['load balancer', '67%'],
+  ])
 })
 
 it('shows the offerings, then a managed one, then who runs each kind', () => {

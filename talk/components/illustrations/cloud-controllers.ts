@@ -1,235 +1,171 @@
-import type { IllustrationFrame, IllustrationPart, Language, MessageFormatter } from '#kubernetes/drawing'
-import type { Point } from './component-shapes.ts'
+import type { IllustrationFrame, IllustrationPart, Language, MessageFormatter, Point } from '#kubernetes/drawing'
 import {
-  createLabel,
   createPart,
-  createPath,
   createRect,
   createSymbol,
   createText,
   defineIllustration,
+  drawBoardTab,
+  drawCard,
+  drawCrowd,
+  drawLoadBalancer,
+  drawLoop,
+  drawNoticeBoard,
+  drawRoute,
+  drawSmallWheel,
   drawSuccessBadge,
   drawTraffic,
-  edge,
   getColour,
   getMessages,
-  HIGHLIGHT,
   moveParts,
-  paper,
   served,
+  showBetween,
   soft,
-  splitInTwoLines,
+  WATCH_DASH,
 } from '#kubernetes/drawing'
-import { drawHexagon, drawName, drawPanel, drawRoute, drawTile, drawWatch, getTintedPaint } from './component-shapes.ts'
-import { drawArrow, drawBold, drawCentredLines, drawMachine, drawPod } from './shapes.ts'
+import { EXTERNAL_IP } from './addresses.ts'
+import { drawBold, drawMachine, drawPod } from './shapes.ts'
 
-const HUE = 'cloud-controller-manager'
-const hue = getColour(HUE)
-const ZONE = 'west-1'
-const EXTERNAL_IP = '198.51.100.1'
+const MANAGER = 'cloud-controller-manager'
+const hue = getColour(MANAGER)
 
-const JOBS = ['node', 'route', 'service'] as const
-type Job = (typeof JOBS)[number]
+const BOARD = { x: 2, y: 74, w: 244, h: 196 }
+const CARD = { x: 18, y: 96, w: 212, h: 158 }
+const CLOUD = { x: 414, y: 72, w: 452, h: 312 }
+const BALANCER = { x: 525, y: 120, w: 230, h: 62 }
+const CENTRE_X = CLOUD.x + CLOUD.w / 2
+const JAR = { y: 266, w: 108, h: 82 }
+const WHEEL_Y = JAR.y - 10
+/** `side` is the node's direction from the middle of the cloud. */
+const NODES = [
+  { name: 'node-1', pod: 'A', side: -1 },
+  { name: 'node-2', pod: 'B', side: 0 },
+  { name: 'node-4', pod: 'C', side: 1 },
+].map(node => ({ ...node, x: CENTRE_X + 148 * node.side }))
 
-/** The order within each step. */
-const TURNS = { watch: 1, ask: 2, answer: 4, report: 6, traffic: 8 }
+/** The order within the second step, and within the third. */
+const ASKING = { watch: 1, wake: 2, request: 4, balancer: 6 }
+const OPENING = { write: 1, address: 2, checks: 4, visitors: 6, lanes: 7 }
 
-/** `cloud` is an offset. The other points are arrows and their labels. */
 const LANDSCAPE_LAYOUT = {
-  server: { x: 1, y: 272, w: 308, h: 112 },
-  watch: [
-    [28, 268],
-    [28, 230],
-  ] as Point[],
-  report: [
-    [166, 228],
-    [166, 270],
-  ] as Point[],
-  labels: [
-    [46, 257],
-    [184, 257],
-  ] as Point[],
-  request: [
-    [380, 42],
-    [440, 42],
-    [440, 124],
-  ] as Point[],
-  cloud: [0, 0] as Point,
+  manager: { x: 2, y: 326, w: 284, h: 58 },
+  routes: { watch: 'M70 279V323', request: 'M286 355H340V151H521', write: 'M178 326V257' },
+  directions: { watch: 'down', request: 'right', write: 'up' } as Record<string, IllustrationPart['comes']>,
+  quote: [326, 112] as Point,
+  cloudOffset: [0, 0] as Point,
 }
 const PORTRAIT_LAYOUT: typeof LANDSCAPE_LAYOUT = {
-  ...LANDSCAPE_LAYOUT,
-  server: { x: 322, y: 190, w: 308, h: 112 },
-  watch: [
-    [480, 186],
-    [480, 112],
-    [312, 112],
-  ],
-  report: [
-    [310, 152],
-    [350, 152],
-    [350, 188],
-  ],
-  labels: [
-    [492, 140],
-    [364, 168],
-  ],
-  request: [
-    [0, 42],
-    [-12, 42],
-    [-12, 300],
-    [130, 300],
-    [130, 418],
-  ],
-  cloud: [-300, 294],
+  manager: { x: 298, y: 120, w: 262, h: 58 },
+  routes: { watch: 'M254 149H295', request: 'M536 178V431H399', write: 'M330 178V236H233' },
+  directions: { watch: 'right', request: 'down', write: 'left' },
+  quote: [466, 232],
+  cloudOffset: [-360, 280],
 }
 
-type CloudContext = typeof LANDSCAPE_LAYOUT & { t: MessageFormatter }
-
-const CLOUD_OUTLINE =
-  'M410 384C320 384 304 280 364 244C336 180 390 114 460 130C480 56 640 48 692 120C770 92 846 150 832 228C886 262 884 384 790 384z'
-
-function drawManager(job: Job, t: MessageFormatter): IllustrationPart {
-  const rows = JOBS.map((key, row) => {
-    const y = 117 + row * 35
-    const style = key === job ? { weight: 700, fill: getColour(HUE, 'on') } : { fill: soft }
-    const name = createLabel(16, y + 24, t(`controllers.${key}`), { ...style, maxWidth: 282 })
-    return key === job ? [createRect(7, y, 296, 34, { fill: hue }), name] : [name]
-  })
-
-  return createPart('manager', [
-    drawPanel({ x: 1, y: 82, w: 308, h: 145 }, getTintedPaint(HUE)),
-    drawBold(155, 100, HUE, 20, hue),
-    ...rows,
-  ])
-}
-
-function drawRequest(job: Job, { request, t }: CloudContext): IllustrationPart {
-  const shapes = [
-    drawTile({ x: 1, y: 20, w: 378, h: 45 }, t(`requests.${job}`), { fill: paper, stroke: hue, text: hue }),
-    createPath('M52 63.5v15l22 -15', { fill: paper, stroke: hue, width: 2.5, cap: 'butt' }),
-    drawRoute(request, hue, { width: 5 }),
+function drawService(t: MessageFormatter, hasAddress: boolean): IllustrationPart {
+  const centre = CARD.x + CARD.w / 2
+  const contents = [
+    createText(centre + 20, CARD.y + 44, 'Service', { anchor: 'end', size: 24, weight: 600, fill: soft }),
+    createText(centre + 27, CARD.y + 44, 'web', { size: 24, weight: 700 }),
+    ...drawBold(centre, CARD.y + 82, 'LoadBalancer', 25),
   ]
-  return createPart(`request-${job}`, shapes, { comes: 'right', turn: TURNS.ask })
+  if (!hasAddress)
+    return createPart('service', drawCard(CARD, { status: { text: t('no-ip'), colour: soft } }, contents))
+
+  const style = { status: { text: EXTERNAL_IP, colour: hue, isSolid: true }, border: hue }
+  return createPart('public-service', drawCard(CARD, style, contents), { turn: OPENING.address })
 }
 
-/** The object that the controller watches, and the field that it reports. */
-function drawServer(job: Job, { server, watch, report, labels, t }: CloudContext): IllustrationPart[] {
-  const { x, y, w } = server
-  const api = getTintedPaint('kube-apiserver')
-  const value = { node: ZONE, route: t('available'), service: EXTERNAL_IP }[job]
-
+function drawVisitors(t: MessageFormatter, colour: string): IllustrationPart['shapes'] {
   return [
-    createPart('server', [
-      drawPanel(server, api),
-      drawName('kube-apiserver', [x + w / 2, y + 18], t('api-server'), api.text),
-      createRect(x + 6, y + 35, w - 12, 71, { fill: paper, stroke: edge }),
-      createText(x + 14, y + 60, job === 'service' ? `${t('service')} shop` : 'Node node-5', { size: 20, weight: 650 }),
-      createText(x + 14, y + 93, t(`fields.${job}`), { size: 20, fill: soft }),
-    ]),
-    createPart(
-      `watch-${job}`,
-      [drawWatch(...watch), createText(...labels[0]!, 'watch', { size: 20, fill: api.text })],
-      { comes: 'up', turn: TURNS.watch },
-    ),
-    createPart(
-      `report-${job}`,
-      [drawRoute(report, hue, { width: 5 }), createText(...labels[1]!, t('report'), { size: 20, fill: hue })],
-      { comes: 'down', turn: TURNS.report },
-    ),
-    createPart(`value-${job}`, drawTile({ x: x + 140, y: y + 70, w: 156, h: 31 }, value, HIGHLIGHT, { size: 21 }), {
-      turn: TURNS.report + 1,
-    }),
+    drawCrowd([CENTRE_X, 36], 42, colour),
+    createText(CENTRE_X + 54, 46, t('visitors'), { size: 24, weight: 700, fill: colour }),
   ]
 }
 
 function drawCloud(t: MessageFormatter): IllustrationPart {
-  const drawNode = (x: number, name: string) => [
-    createRect(x, 260, 140, 88, { r: 0, fill: paper }),
-    ...drawMachine(x, 260, 140, 88, { name }),
-  ]
+  const { x, y, w, h } = CLOUD
 
   return createPart('cloud', [
-    createPath(CLOUD_OUTLINE, { fill: getColour(HUE, 'soft'), stroke: hue, width: 3 }),
-    drawBold(420, 190, splitInTwoLines(t('cloud')).join('\n'), 22, hue),
-    drawNode(394, 'node-4'),
-    drawNode(672, 'node-5'),
-    drawPod(436, 308, 31, 'C'),
+    createRect(x, y, w, h, { r: 38, fill: getColour(MANAGER, 'soft'), stroke: hue, width: 2.5 }),
+    createSymbol('cloud-provider', x + 22, y + 10, 36, hue),
+    createText(x + 66, y + 37, t('cloud'), { size: 23, weight: 700, fill: hue }),
+    ...NODES.flatMap(node => [
+      drawMachine(node.x - JAR.w / 2, JAR.y, JAR.w, JAR.h, { name: node.name }),
+      drawPod(node.x, JAR.y + 51, 26, node.pod),
+      drawSmallWheel([node.x, WHEEL_Y]),
+    ]),
   ])
 }
 
-/** What the cloud has after each job. Earlier pieces are grey. */
-function drawPieces(t: MessageFormatter): Record<Job, IllustrationPart[]> {
-  const zoneName = `${t('fields.node')} ${ZONE}`
-  const zone = createPart('zone', drawCentredLines(760, 240, zoneName, { fill: soft }))
-  const shop = createPart('shop', drawHexagon([768, 306], 37, 'shop', { fill: soft, text: paper }, 21))
-  const balancer = [
-    drawPanel({ x: 498, y: 126, w: 210, h: 74 }, { fill: hue }),
-    drawBold(603, 145, t('balancer'), 22, getColour(HUE, 'on')),
-    drawTile({ x: 521, y: 162, w: 164, h: 31 }, EXTERNAL_IP),
-    drawArrow([572, 200], [536, 258], served, { width: 5, head: 10 }),
-    drawArrow([634, 200], [670, 258], served, { width: 5, head: 10 }),
-  ]
-  const visitors = [
-    createSymbol('user', 716, 20, 38, served),
-    createText(760, 47, t('visitors'), { size: 22, weight: 700, fill: served }),
-    drawTraffic('M704 40H630Q603 40 603 68V126'),
-    drawTraffic('M684 270L732 298'),
-  ]
+/** Each node passes the health check, and then gets visitors. Its wheel picks their pod. */
+function drawVisits(t: MessageFormatter): IllustrationPart[] {
+  const checks = NODES.map(({ x }) => drawSuccessBadge(x + JAR.w / 2, JAR.y, 15))
+  const lanes = NODES.map(({ x, side }) =>
+    drawTraffic(
+      `M${CENTRE_X + 44 * side} ${BALANCER.y + BALANCER.h + 6}L${x - 17 * side} ${WHEEL_Y - (side ? 18 : 24)}`,
+    ),
+  )
 
-  return {
-    node: [
-      createPart(
-        'zone',
-        [
-          drawTile({ x: 667, y: 216, w: 150, h: 34 }, zoneName, HIGHLIGHT, { size: 21, r: 17 }),
-          drawSuccessBadge(742, 304, 25),
-        ],
-        { turn: TURNS.answer },
-      ),
-    ],
-    route: [
-      zone,
-      shop,
-      createPart(
-        'route',
-        [
-          drawPanel({ x: 528, y: 292, w: 150, h: 30 }, { ...HIGHLIGHT, stroke: hue }, 4),
-          drawBold(603, 272, t('route'), 22, hue),
-        ],
-        { comes: 'right', turn: TURNS.answer },
-      ),
-      createPart('packets', drawTraffic('M478 307H724', getColour('kubelet')), { comes: 'right', turn: TURNS.traffic }),
-    ],
-    service: [
-      zone,
-      shop,
-      createPart('route', [
-        createPath('M537 307H669', { stroke: edge, width: 3 }),
-        drawCentredLines(603, 328, t('route'), { fill: soft }),
-      ]),
-      createPart('visitors', visitors, { comes: 'down', turn: TURNS.traffic }),
-      createPart('balancer', balancer, { turn: TURNS.answer }),
-    ],
-  }
+  return [
+    createPart('checks', checks, { turn: OPENING.checks }),
+    createPart('served-visitors', drawVisitors(t, served), { turn: OPENING.visitors - 1 }),
+    createPart('entrance', drawTraffic(`M${CENTRE_X} 66V${BALANCER.y}`), { comes: 'down', turn: OPENING.visitors }),
+    createPart('lanes', lanes, { comes: 'down', turn: OPENING.lanes }),
+  ]
 }
 
-/** At each step, one controller watches the API server, asks the cloud and reports the result. */
+/** The Service asks for a load balancer. The manager gets one from the cloud, and writes its address on the card. */
 export function drawCloudControllers(language: Language, isPortrait = false): IllustrationFrame[] {
   const t = getMessages('illustrations.cloud-controllers', language)
-  const context = { ...(isPortrait ? PORTRAIT_LAYOUT : LANDSCAPE_LAYOUT), t }
-  const pieces = drawPieces(t)
+  const layout = isPortrait ? PORTRAIT_LAYOUT : LANDSCAPE_LAYOUT
+  const { routes, directions } = layout
+  const placeInCloud = (...parts: IllustrationPart[]) => moveParts(parts, layout.cloudOffset)
 
-  return JOBS.map(job => ({
-    parts: [
-      drawManager(job, t),
-      ...drawServer(job, context),
-      ...moveParts([drawCloud(t), ...pieces[job]], context.cloud),
-      drawRequest(job, context),
-    ],
-    altText: t('description'),
-    playsOnOpen: job === 'node',
-    isPrinted: true,
-  }))
+  const board = createPart('board', [drawBoardTab(BOARD, t('api-server')).shapes, drawNoticeBoard(BOARD)])
+  const stage = [board, ...placeInCloud(drawCloud(t))]
+  const service = drawService(t, false)
+  const visitors = placeInCloud(createPart('visitors', drawVisitors(t, soft)))
+  const question = placeInCloud(createPart('question', drawBold(CENTRE_X, 168, '?', 88, hue)))
+  const balancer = placeInCloud(
+    createPart('balancer', drawLoadBalancer(BALANCER, t('balancer'), EXTERNAL_IP), { turn: ASKING.balancer }),
+  )
+
+  const name = ['cloud-controller-', 'manager']
+  const idle = createPart('idle-manager', drawLoop(MANAGER, layout.manager, name, 'idle'))
+  const acting = createPart('manager', drawLoop(MANAGER, layout.manager, name, 'acting'), { turn: ASKING.wake })
+  const watch = createPart('watch', drawRoute(routes.watch, getColour('kube-apiserver'), WATCH_DASH), {
+    comes: directions.watch,
+    turn: ASKING.watch,
+  })
+  const request = createPart(
+    'request',
+    [drawRoute(routes.request, hue), drawBold(...layout.quote, t('request'), 23, hue)],
+    {
+      comes: directions.request,
+      turn: ASKING.request,
+    },
+  )
+  const write = createPart('write', drawRoute(routes.write, hue), { comes: directions.write, turn: OPENING.write })
+
+  return [
+    { parts: [...stage, service, idle, ...visitors, ...question], altText: t('descriptions.pending') },
+    {
+      parts: [...stage, service, acting, ...visitors, ...balancer, watch, request],
+      overlays: [showBetween(0, ASKING.wake + 1, idle), ...question.map(part => showBetween(0, ASKING.balancer, part))],
+      altText: t('descriptions.asked', { address: EXTERNAL_IP }),
+      isPrinted: true,
+    },
+    {
+      parts: [...stage, drawService(t, true), acting, ...placeInCloud(...drawVisits(t)), ...balancer, write],
+      overlays: [
+        showBetween(0, OPENING.address + 1, service),
+        ...visitors.map(part => showBetween(0, OPENING.visitors, part)),
+      ],
+      altText: t('descriptions.open', { address: EXTERNAL_IP }),
+      isPrinted: true,
+    },
+  ]
 }
 
-export default defineIllustration({ clicks: 2, portraitBox: [-18, 16, 652, 668], draw: drawCloudControllers })
+export default defineIllustration({ clicks: 2, portraitBox: [-4, 34, 568, 636], draw: drawCloudControllers })

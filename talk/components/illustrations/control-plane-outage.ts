@@ -6,11 +6,13 @@ import {
   createRect,
   createText,
   defineIllustration,
-  drawServiceBox,
+  drawCrowd,
+  drawLoadBalancer,
+  drawSmallWheel,
   drawStripLabel,
   drawTimeStrip,
+  drawTraffic,
   drawVisitorFigure,
-  drawVisitorLane,
   edge,
   getColour,
   getMessages,
@@ -20,9 +22,10 @@ import {
   red,
   round,
   served,
+  splitInTwoLines,
 } from '#kubernetes/drawing'
 import { DASH, drawBox, drawComponent, drawDisc, drawName, drawRoute } from './component-shapes.ts'
-import { drawCentredLines, drawMachine, drawPod, middle } from './shapes.ts'
+import { drawCentredLines, drawLines, drawMachine, drawPod, middle } from './shapes.ts'
 
 const NODES = [
   { name: 'node-1', pod: 'A' },
@@ -31,12 +34,22 @@ const NODES = [
   { name: 'node-5', pod: '' },
 ]
 
+/** The index of the node that dies, and of its pod's slice on each wheel. */
+const LOST = 2
+
+const BALANCER = { x: 1, y: 250, w: 132, h: 52 }
+/** Where visitors come down to the load balancer. */
+const ENTRANCE_X = 46
+/** The line along which it reaches the nodes. */
+const TRUNK_Y = 284
+const WHEEL_Y = 213
+
 /** Each step's event, and how far time has come, as fractions of the strip. */
 const STEPS = [
-  { until: 0.18 },
-  { event: 'control-plane', at: 11 / 56, until: 0.46 },
-  { event: 'crash', at: 28 / 56, until: 0.68 },
-  { event: 'node', at: 40 / 56, until: 1 },
+  { description: 'up', until: 0.18 },
+  { description: 'down', event: 'control-plane', at: 11 / 56, until: 0.46 },
+  { description: 'down', event: 'crash', at: 28 / 56, until: 0.68 },
+  { description: 'lost', event: 'node', at: 40 / 56, until: 1 },
 ] as const
 const OUTAGES = [
   { from: STEPS[2].at, to: STEPS[2].at + 0.01, rate: 1 / 3 },
@@ -45,7 +58,6 @@ const OUTAGES = [
 
 const LANDSCAPE_LAYOUT = {
   planeX: 266,
-  rulesWidth: 177,
   kubectlY: 32,
   request: [
     [125, 55],
@@ -53,14 +65,13 @@ const LANDSCAPE_LAYOUT = {
   ],
   refusal: { path: 'M125 55H256', x: 264, y: 55 },
   noAnswer: { x: 187, y: 44 },
-  figure: { x: 0, y: 126, w: 236, h: 62 },
-  jar: { x: 268, pitch: 155, w: 132, y: 128, h: 80, inset: 8 },
+  figure: { x: 0, y: 116, w: 236, h: 62 },
+  jar: { x: 268, pitch: 155, w: 132, y: 122, h: 78, inset: 8 },
   strip: { x: 0, y: 310, w: 868, h: 33 },
   eventBaselines: [371, 371, 371, 371],
 } as const
 const PORTRAIT_LAYOUT = {
   planeX: 4,
-  rulesWidth: 186,
   kubectlY: -84,
   request: [
     [63, -38],
@@ -69,7 +80,7 @@ const PORTRAIT_LAYOUT = {
   refusal: { path: 'M63 -38V14', x: 63, y: 22 },
   noAnswer: { x: 140, y: -4 },
   figure: { x: 360, y: -80, w: 236, h: 62 },
-  jar: { x: 146, pitch: 117, w: 110, y: 128, h: 80, inset: 4 },
+  jar: { x: 146, pitch: 117, w: 110, y: 122, h: 78, inset: 4 },
   strip: { x: 0, y: 310, w: 608, h: 33 },
   eventBaselines: [371, 423, 397, 371],
 } as const
@@ -85,6 +96,8 @@ export function drawControlPlaneOutage(language: Language, isPortrait = false): 
     ['kube-scheduler', planeX + 284, 146, 'scheduler'],
     ['kube-controller-manager', planeX + 436, 157, t('controllers')],
   ] as const
+
+  const getNodeX = (index: number) => jar.x + index * jar.pitch + jar.w / 2
 
   function drawControlPlane(isDown: boolean): IllustrationPart {
     const box = { x: planeX, y: 24, w: 601, h: 62 }
@@ -115,27 +128,22 @@ export function drawControlPlaneOutage(language: Language, isPortrait = false): 
 
   function drawNode({ name, pod }: (typeof NODES)[number], index: number, hasLostNode: boolean): IllustrationPart {
     const x = jar.x + index * jar.pitch
-    const [centre, bottom] = [x + jar.w / 2, jar.y + jar.h]
-    const isLost = hasLostNode && pod === 'C'
+    const centre = getNodeX(index)
+    const isLost = hasLostNode && index === LOST
     const spare = hasLostNode ? red : getColour('kube-scheduler')
-    const lane = {
-      from: [layout.rulesWidth + 1, 236 + index * 16],
-      to: [centre, bottom + 2],
-      isFailing: isLost,
-      phase: index / 3,
-    } satisfies Parameters<typeof drawVisitorLane>[0]
+
     return createPart(name, [
       createText(centre, jar.y - 9, name, { ...middle, size: 19, weight: 620, fill: isLost ? red : ink }),
       drawMachine(x, jar.y, jar.w, jar.h, { lost: isLost, width: 3.5 }),
       pod
-        ? [...drawPod(centre, jar.y + 39, 33, pod, isLost ? 'lost' : 'runs'), ...drawVisitorLane(lane).shapes]
+        ? drawPod(centre, jar.y + 35, 32, pod, isLost ? 'lost' : 'runs')
         : [
             createRect(x + jar.inset, jar.y, jar.w - 2 * jar.inset, jar.h - 5, {
               stroke: spare,
               width: 2,
               dash: DASH,
             }),
-            ...drawCentredLines(centre, jar.y + 35, t(hasLostNode ? 'no-new-pod' : 'free'), {
+            ...drawCentredLines(centre, jar.y + 33, t(hasLostNode ? 'no-new-pod' : 'free'), {
               size: 20,
               weight: isPortrait ? 500 : 680,
               fill: spare,
@@ -144,6 +152,42 @@ export function drawControlPlaneOutage(language: Language, isPortrait = false): 
     ])
   }
 
+  /** The load balancer belongs to the cloud, so it still drops a dead node. */
+  function drawEntrance(hasLostNode: boolean): IllustrationPart {
+    const ends = NODES.flatMap((_, index) => (hasLostNode && index === LOST ? [] : getNodeX(index)))
+    const trunk = createPath(`M${BALANCER.x + BALANCER.w} ${TRUNK_Y}H${ends.at(-1)}`, {
+      stroke: getColour('cloud-controller-manager'),
+      width: 5,
+    })
+
+    return createPart('entrance', [
+      isPortrait ? drawCrowd([ENTRANCE_X, 160], 42) : [],
+      drawTraffic(`M${ENTRANCE_X} 192V${BALANCER.y}`),
+      trunk,
+      ...ends.map(x => drawTraffic(`M${x} ${TRUNK_Y}V${WHEEL_Y}`)),
+      drawLoadBalancer(BALANCER, t('balancer')),
+    ])
+  }
+
+  /** Nothing updates the wheels, so each keeps the dead pod's slice. */
+  function drawWheels(hasLostNode: boolean): IllustrationPart {
+    const name = isPortrait ? splitInTwoLines(t('rules')).join('\n') : t('rules')
+    const style = { anchor: 'end', size: 20, weight: 700, fill: getColour('kube-proxy') } as const
+    const wheels = NODES.map((_, index) => {
+      if (!hasLostNode) return drawSmallWheel([getNodeX(index), WHEEL_Y])
+      return index === LOST
+        ? createCross(getNodeX(index), WHEEL_Y + 6, 16)
+        : drawSmallWheel([getNodeX(index), WHEEL_Y], LOST)
+    })
+
+    return createPart('wheels', [...wheels, drawLines(getNodeX(0) - 28, WHEEL_Y + (isPortrait ? 7 : 16), name, style)])
+  }
+
+  const failures = createPart(
+    'failures',
+    [0, NODES.length - 1].map(index => drawTraffic(`M${getNodeX(index)} ${WHEEL_Y + 6}H${getNodeX(LOST)}`, red)),
+    { turn: 2 },
+  )
   const restart = createPart('restart', [
     drawDisc([jar.x + 103, jar.y + 20], 19, HIGHLIGHT.fill),
     createPath(`M${jar.x + 112} ${jar.y + 20}a9 9 0 1 1 -2.8 -6.5l2.8 2.6m0 -6v6h-6`, {
@@ -179,15 +223,15 @@ export function drawControlPlaneOutage(language: Language, isPortrait = false): 
       parts: [
         drawControlPlane(step > 0),
         ...NODES.map((node, index) => drawNode(node, index, hasLostNode)),
-        createPart('visitors', [
-          drawVisitorFigure(layout.figure, figure),
-          drawServiceBox({ x: 1, y: 220, w: layout.rulesWidth, h: 64 }, t('rules'), 'A · B · C'),
-        ]),
+        drawEntrance(hasLostNode),
+        ...(hasLostNode ? [failures] : []),
+        drawWheels(hasLostNode),
+        createPart('visitors', drawVisitorFigure(layout.figure, figure)),
         createPart('future', [drawTimeStrip(strip, [0, 1])?.shapes ?? []]),
         ...history.slice(0, step + 1),
         ...(step === 2 ? [restart] : []),
       ],
-      altText: t(step ? 'descriptions.down' : 'descriptions.up'),
+      altText: t(`descriptions.${STEPS[step]!.description}`),
       isPrinted: step > 0,
     }
   })

@@ -97,3 +97,14 @@ it('counts each simulated visitor beside the pod that answered, with one spin ea
   expect(new Set(counts).size).toBeGreaterThan(1)
   expect(findPart('needle').motion!.tweens).toHaveLength(30)
 })
+
+it('sends the first three visitors one at a time: to the wheel, which spins, and then to a pod', () => {
+  const { parts, lines } = drawInEnglish(playScene(firstVisit)).at(-1)!
+  const findMotion = (id: string) => parts.find(part => part.id === id)!.motion!
+  const trips = findMotion('visitor').overlays!.map(dot => dot.motion!.tweens!.at(-1)!)
+  const spins = findMotion('needle').tweens!
+
+  const sequence = [0, 1, 2].flatMap(visit => [trips[2 * visit]!, spins[visit]!, trips[2 * visit + 1]!])
+  const times = [...sequence, lines[0]!.motion!.tweens![0]!].flatMap(([, , , start, end]) => [start, end])
+  expect(times).toEqual(times.toSorted((a, b) => a - b))
+})

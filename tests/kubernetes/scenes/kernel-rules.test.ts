@@ -1,3 +1,4 @@
+import type { ServiceRulesChart } from '../../../packages/scenes/src/frames/chart-types.ts'
 import type { SceneFrame } from '../../../packages/scenes/src/frames/frame.ts'
 import { expect, it } from 'vitest'
 import { readMessages } from '../../../packages/client/src/locales/read.ts'
@@ -28,8 +29,15 @@ const cases = allScenes.flatMap(scene =>
     }),
 )
 
-it('several captions mention a backend count', () => {
-  expect(cases.map(([step]) => step)).toEqual(['first-visit 2', 'without-kube-proxy 3'])
+it('a caption mentions a backend count', () => {
+  expect(cases.map(([step]) => step)).toEqual(['without-kube-proxy 3'])
+})
+
+it('first-visit draws a slice for each backend of the rules that kube-proxy writes', () => {
+  const frame = playScene(allScenes.find(({ name }) => name === 'first-visit')!)[1]!
+  const count = (frame.chart as ServiceRulesChart).endpoints.length
+
+  expect(new Set(getActiveRules(frame))).toEqual(new Set([translate({ key: 'scene.board.rule', params: { count } })]))
 })
 
 it.each(cases)('%s: the rules match the caption', (_, frame, count) => {

@@ -274,14 +274,14 @@ scene:
     duration: '{minutes, plural, =0 {} other {# min }}{seconds} s'
     rules:
       api-server: API server
-      slice: '{service}’s EndpointSlice'
       controller: EndpointSlice controller
-      close-up: '{node} (close-up)'
-      none: no kernel rules yet
       name: kernel rules
-      writes: writes
-      node-port: NodePort, on every node
-      visitors: visitors
+      every-node: one on every node
+      visitor-count: '{count, plural, one {# visitor} other {# visitors}}'
+      alt:
+        listed: The EndpointSlice controller writes the EndpointSlice of the Service {service} to the API server. It lists the Ready pods {pods}.
+        written: On every node, kube-proxy is notified of the EndpointSlice and writes kernel rules, drawn as a wheel with equal slices for {pods}.
+        visited: While kube-proxy sleeps, the wheel spins for each of {count, number} visitors. They reach the pods {pods}.
     chain:
       kubectl: you, with kubectl
       kube-scheduler: scheduler
@@ -1057,6 +1057,12 @@ site:
   handout: Handout
   worksheet: Worksheet
   editor: Make slides from your own lesson
+  offline:
+    title: This page isn’t saved for offline use
+    text: The site can’t be reached. Lessons are saved when you open them online, but their PDFs aren’t.
+    retry: Try again
+    saved: Saved for offline use, except PDFs and videos
+    saved-lessons: 'Lessons saved for offline use: {saved} of {count}'
   not-found:
     title: Page not found
     text: This page may have been renamed or withdrawn, or the link may be incomplete.

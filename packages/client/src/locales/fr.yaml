@@ -271,14 +271,14 @@ scene:
     duration: '{minutes, plural, =0 {} other {# min }}{seconds} s'
     rules:
       api-server: serveur d’API
-      slice: EndpointSlice de {service}
       controller: contrôleur d’EndpointSlice
-      close-up: '{node} (gros plan)'
-      none: pas encore de règles
       name: règles du noyau
-      writes: écrit
-      node-port: NodePort, sur chaque nœud
-      visitors: visiteurs
+      every-node: une roue par nœud
+      visitor-count: '{count, plural, one {# visiteur} other {# visiteurs}}'
+      alt:
+        listed: Le contrôleur d’EndpointSlice écrit l’EndpointSlice du Service {service} dans le serveur d’API. Elle liste les pods prêts {pods}.
+        written: Sur chaque nœud, kube-proxy est notifié de l’EndpointSlice et écrit les règles du noyau, dessinées comme une roue à parts égales pour {pods}.
+        visited: Pendant que kube-proxy dort, la roue tourne pour chacun des {count, number} visiteurs. Ils atteignent les pods {pods}.
     chain:
       kubectl: vous, avec kubectl
       kube-scheduler: scheduler
@@ -1045,6 +1045,12 @@ site:
   handout: Polycopié
   worksheet: Fiche d’exercices
   editor: Transformer votre cours en diapositives
+  offline:
+    title: Cette page n’est pas disponible hors ligne
+    text: Le site est injoignable. Les leçons sont enregistrées quand vous les ouvrez en ligne, mais pas leurs PDF.
+    retry: Réessayer
+    saved: Disponible hors ligne, sauf les PDF et les vidéos
+    saved-lessons: "Leçons disponibles hors ligne\u00A0: {saved} sur {count}"
   not-found:
     title: Page introuvable
     text: Cette page a peut-être été renommée ou retirée, ou le lien est incomplet.

@@ -23,8 +23,7 @@ export interface ServiceRulesChart {
   type: 'service-rules'
   stage: 'listed' | 'written' | 'visited'
   service: string
-  nodePort: number
-  endpoints: readonly { pod: string; address: string; node: string }[]
+  endpoints: readonly { pod: string }[]
   /** The pod that each visitor of the first node reached, in order. */
   picks: readonly string[]
 }

@@ -29,7 +29,7 @@ const FULL_NODES: FixedValues = { fields: ['cpu'], nodes: ALL_NODES, showsCapaci
 
 /** By the name of a component, a diagram or a scene. */
 export const FIXED_VALUES: Record<string, FixedValues> = {
-  'CloudControllers': { nodes: ['node-4'] },
+  'CloudControllers': PLACED_PODS,
   'ControlLoop': { fields: ['replicas'] },
   'ControlPlaneOutage': NODE_FAILURE,
   'EtcdKeys': { fields: ['image', 'cpu'] },

@@ -5,7 +5,7 @@ import { VIEW_SIZE } from '../view-size.ts'
 import { createCanvas } from './chart-builder.ts'
 import { NODE_FAILURE_RENDERER } from './node-failure/index.ts'
 import { describeRollout, drawRollout } from './rollout.ts'
-import { drawServiceRules } from './service-rules.ts'
+import { describeServiceRules, drawServiceRules } from './service-rules.ts'
 import { drawWorkloads } from './workloads.ts'
 import { WRITE_CHAIN_RENDERER } from './write-chain/index.ts'
 
@@ -34,7 +34,10 @@ export type ChartRenderers = {
 export const BASE_RENDERERS: ChartRenderers = {
   'workloads': { draw: (canvas, _, { frames }) => drawWorkloads(canvas, frames) },
   'rollout': { draw: drawRollout, describe: (chart, { translate }) => describeRollout(chart, translate) },
-  'service-rules': { draw: drawServiceRules },
+  'service-rules': {
+    draw: drawServiceRules,
+    describe: (chart, { translate }) => describeServiceRules(chart, translate),
+  },
   'node-failure': NODE_FAILURE_RENDERER,
   'write-chain': WRITE_CHAIN_RENDERER,
 }

@@ -1,70 +1,80 @@
-/** Lays out three nodes, the first in close-up, and the API server beside them or, on a phone, above them. */
+/** Lays out the board, the wheel and the pods from left to right or, on a phone, from top to bottom. */
 import type { Point } from '#base/geometry'
 import type { Box } from '../shapes.ts'
 import { createBox } from './chart-builder.ts'
 
-export interface RulesNodeLayout {
-  box: Box
-  proxy: Box
-  port: Box
-  wheel: Point
-  radius: number
-  pod: Point
-}
+export type Lane = [from: Point, to: Point]
 
 export interface RulesLayout {
-  server: Box
+  board: Box
+  card: Box
+  /** The centre of each pod on the card. */
+  entries: Point[]
   controller: Box
-  /** From the API server to the first node's kube-proxy. */
-  watch: [Point, Point]
-  watchLabel: Point
-  nodes: RulesNodeLayout[]
+  proxy: Box
+  routes: { list: string; watch: string; write: string }
+  wheel: Point
+  radius: number
+  /** Where the baseline of the wheel's name starts, beside the arrow that writes it. */
+  name: Point
+  note: Box
+  crowd: Point
+  entrance: Lane
+  pods: { centre: Point; lane: Lane; counter: Point }[]
 }
 
-export const POD_RADIUS = 32
+export const POD_RADIUS = 46
 
-const PORT = { w: 78, h: 32 }
-
-function layOutNode(box: Box, index: number): RulesNodeLayout {
-  const isCloseUp = index === 0
-  const centre = box.x + box.w / 2
-  const podY = box.y + box.h - POD_RADIUS - 5
-  const wheel: Point = isCloseUp ? [centre, box.y + 168] : [box.x + 73, podY]
-
-  return {
-    box,
-    proxy: createBox(centre - 80, box.y, 160, isCloseUp ? 40 : 32),
-    port: createBox(box.x - PORT.w / 2, wheel[1] - PORT.h / 2, PORT.w, PORT.h),
-    wheel,
-    radius: isCloseUp ? 66 : 22,
-    pod: [isCloseUp ? wheel[0] : box.x + box.w - POD_RADIUS - 4, podY],
-  }
-}
-
-export function layOutRules(isPortrait: boolean): RulesLayout {
-  if (isPortrait) {
-    return {
-      server: createBox(1, 1, 236, 146),
-      controller: createBox(270, 28, 158, 96),
-      watch: [
-        [214, 150],
-        [214, 183],
-      ],
-      watchLabel: [262, 170],
-      nodes: [createBox(146, 184, 216, 330), createBox(41, 562, 170, 108), createBox(257, 562, 170, 108)].map(
-        layOutNode,
-      ),
-    }
-  }
-
-  return {
-    server: createBox(440, 1, 236, 146),
-    controller: createBox(709, 36, 158, 96),
-    watch: [
-      [436, 32],
-      [340, 32],
+const LANDSCAPE_LAYOUT: RulesLayout = {
+  board: createBox(2, 62, 230, 290),
+  card: createBox(18, 84, 198, 252),
+  entries: [168, 228, 288].map(y => [70, y]),
+  controller: createBox(250, 1, 236, 58),
+  proxy: createBox(340, 1, 200, 54),
+  routes: { list: 'M290 59V112H218', watch: 'M240 112H286V28H336', write: 'M440 55V98' },
+  wheel: [440, 218],
+  radius: 118,
+  name: [460, 83],
+  note: createBox(320, 340, 240, 26),
+  crowd: [64, 212],
+  entrance: [
+    [136, 218],
+    [312, 218],
+  ],
+  pods: [-1, 0, 1].map(side => ({
+    centre: [744, 218 + 102 * side],
+    lane: [
+      [side ? 592 : 600, 218 + 50 * side],
+      [694, 218 + 96 * side],
     ],
-    watchLabel: [406, 19],
-    nodes: [createBox(142, 4, 228, 332), createBox(420, 212, 194, 124), createBox(671, 212, 194, 124)].map(layOutNode),
-  }
+    counter: [832, 218 + 102 * side],
+  })),
 }
+
+const PORTRAIT_LAYOUT: RulesLayout = {
+  board: createBox(2, 37, 426, 134),
+  card: createBox(12, 53, 406, 108),
+  entries: [42, 174, 306].map(x => [x, 128]),
+  controller: createBox(97, 217, 236, 58),
+  proxy: createBox(115, 219, 200, 54),
+  routes: { list: 'M215 217V163', watch: 'M215 179V216', write: 'M215 273V338' },
+  wheel: [215, 450],
+  radius: 110,
+  name: [232, 300],
+  note: createBox(226, 306, 204, 26),
+  crowd: [70, 90],
+  entrance: [
+    [70, 190],
+    [128, 366],
+  ],
+  pods: [-1, 0, 1].map(side => ({
+    centre: [215 + 140 * side, 690],
+    lane: [
+      [215 + 62 * side, side ? 564 : 574],
+      [215 + 124 * side, 640],
+    ],
+    counter: [215 + 140 * side, 766],
+  })),
+}
+
+export const layOutRules = (isPortrait: boolean): RulesLayout => (isPortrait ? PORTRAIT_LAYOUT : LANDSCAPE_LAYOUT)

@@ -1,221 +1,145 @@
 /** A Service's EndpointSlice becomes a wheel in each node's kernel, which picks a pod for each visitor. */
+import type { Translate } from '#client/translate'
 import type { ServiceRulesChart } from '../../frames/chart-types.ts'
-import type { Writer } from '../../frames/program-by-writer.ts'
-import type { Box, Shape } from '../shapes.ts'
 import type { ChartCanvas } from './chart-builder.ts'
-import type { RulesLayout, RulesNodeLayout } from './service-rules-layout.ts'
-import {
-  createPath,
-  createSymbol,
-  edge,
-  faint,
-  getActorId,
-  getBoundingBox,
-  getColour,
-  ink,
-  paper,
-  soft,
-  splitInTwoLines,
-} from '../shapes.ts'
-import {
-  centreLabel,
-  createBox,
-  createLabel,
-  drawArrow,
-  drawComponentBox,
-  drawPodHexagon,
-  fillBox,
-  measureLabel,
-  wrapText,
-} from './chart-builder.ts'
-import { CHANGE, fadeIn, LEAD, popIn, TRIP, wipe } from './motion-presets.ts'
+import type { RulesLayout } from './service-rules-layout.ts'
+import { edge, faint, getBoundingBox, getColour, served, splitInTwoLines } from '../shapes.ts'
+import { drawCard, drawPod, READY } from './board-cards.ts'
+import { centreLabel, createBox, createLabel, fillBox, getSquare, measureLabel } from './chart-builder.ts'
+import { CHANGE, createOverlay, fadeIn, LEAD, morph, popIn, slideIn } from './motion-presets.ts'
+import { drawBoardTab, drawNoticeBoard } from './notice-board.ts'
+import { drawLoop, drawSleep } from './robot.ts'
+import { addRoutedMessage, ARROW_MS, traceRoute } from './routes.ts'
 import { layOutRules, POD_RADIUS } from './service-rules-layout.ts'
-import { drawNeedle, drawVisits, getWheelBox } from './service-visits.ts'
-import { drawSuccessBadge, served } from './visitors.ts'
-import { drawWheel } from './wheel.ts'
+import { addVisits, listPodNames } from './service-visits.ts'
+import { drawHub, drawWheel } from './wheel.ts'
 
 const CONTROLLER = 'endpointslice-controller'
-const ARROW = { shaftWidth: 5, headLength: 13, headHalfWidth: 9 }
-const LINE_HEIGHT = 24
+/** In px. */
+const ENTRY = { radius: 25, labelOffset: 32, width: 132 }
+/** How far each of the other nodes' wheels sticks out from behind the one before it, in px. */
+const STACK_OFFSET = 14
 /** In ms: when the step's first message has arrived, and its second. */
-const NOTIFIED = LEAD + TRIP
-const WRITTEN = NOTIFIED + CHANGE + TRIP
+const ARRIVED = LEAD + ARROW_MS
+const WRITTEN = ARRIVED + CHANGE + ARROW_MS
 
 const proxyColour = getColour('kube-proxy')
 
-function drawName(program: Writer, { x, y, w, h }: Box, name: string, fill: string): Shape[] {
-  const style = { weight: 700, fill }
-  const left = Math.round(x + (w - measureLabel(name, style) - 28) / 2)
-  return [
-    createSymbol(getActorId(program), left, y + h / 2 - 11, 22, fill),
-    createLabel(left + 28, y + h / 2 + 7, name, style),
-  ]
+function addEndpointSlice(canvas: ChartCanvas, pods: readonly string[], { board, card, entries }: RulesLayout): void {
+  const tab = drawBoardTab(board, canvas.t('rules.api-server'))
+  const title = centreLabel({ ...card, y: card.y + 10, h: 40 }, 'EndpointSlice', { size: 25, weight: 700 })
+  canvas.add('api', getBoundingBox([tab.box, board]), [tab.shapes, drawNoticeBoard(board), drawCard(card, {}, [title])])
+
+  for (const [index, pod] of pods.entries()) {
+    const [x, y] = entries[index]!
+    const status = createLabel(x + ENTRY.labelOffset, y + 8, READY.text, { size: 23, weight: 700, fill: served })
+    const box = { ...getSquare([x, y], ENTRY.radius), w: ENTRY.width }
+    const shapes = [drawPod([x, y], ENTRY.radius, pod, 'ready'), status]
+    canvas.add(`endpoint/${pod}`, box, shapes, fadeIn(ARRIVED + index * CHANGE))
+  }
 }
 
-function drawEndpointSlice(canvas: ChartCanvas, { service, endpoints }: ServiceRulesChart, server: Box): void {
-  const { shape, colour } = drawComponentBox('kube-apiserver', server, false)
-  const card = createBox(server.x + 7, server.y + 31, server.w - 14, server.h - 37)
-  canvas.add('api', server, [
-    shape,
-    drawName('kube-apiserver', { ...server, h: 32 }, canvas.t('rules.api-server'), colour),
-    fillBox(card, { fill: paper, stroke: getColour(CONTROLLER), width: 2 }),
-    centreLabel({ ...card, h: 30 }, canvas.t('rules.slice', { service }), { weight: 700, fill: getColour(CONTROLLER) }),
-  ])
+function addController(canvas: ChartCanvas, { controller, routes }: RulesLayout): void {
+  const name = splitInTwoLines(canvas.t('rules.controller'))
 
-  const rows = endpoints.map(({ pod, address }, row) => {
-    const y = card.y + 49 + row * 25
-    return [
-      createLabel(card.x + 20, y, pod, { weight: 750, fill: getColour('kubelet') }),
-      createLabel(card.x + 52, y, address),
-      ...drawSuccessBadge(card.x + card.w - 28, y - 7, 11),
-    ]
-  })
-  canvas.add('endpoints', card, rows, wipe('down', NOTIFIED))
+  canvas.add(CONTROLLER, controller, drawLoop(CONTROLLER, controller, name, 'acting'))
+  addRoutedMessage(canvas, canvas.messages[0]!, routes.list, traceRoute(routes.list, LEAD))
 }
 
-function drawController(canvas: ChartCanvas, { server, controller: box }: RulesLayout): void {
-  const { shape, colour } = drawComponentBox(CONTROLLER, box, true)
-  const name = splitInTwoLines(canvas.t('rules.controller')).map((line, row) =>
-    centreLabel({ ...box, y: box.y + 38 + row * LINE_HEIGHT, h: LINE_HEIGHT }, line, { weight: 700, fill: colour }),
-  )
-  canvas.add(CONTROLLER, box, [
-    shape,
-    createSymbol(getActorId(CONTROLLER), box.x + box.w / 2 - 13, box.y + 9, 26, colour),
-    name,
-  ])
+function addMissingWheel(canvas: ChartCanvas, { wheel, radius }: RulesLayout): void {
+  const box = getSquare(wheel, radius)
+  const mark = centreLabel(box, '?', { size: 96, weight: 750, fill: edge })
 
-  const y = box.y + box.h / 2
-  const end = server.x + server.w - 6
-  const arrow = drawArrow(
-    [
-      [box.x, y],
-      [end, y],
-    ],
-    getColour(CONTROLLER),
-  )
-  canvas.addMessage(
-    canvas.messages[0]!,
-    createBox(end, y - 12, box.x - end, 24),
-    { x: box.x },
-    arrow,
-    wipe('left', LEAD),
-  )
+  canvas.add('wheel', box, [fillBox(box, { r: radius, stroke: faint, width: 3 }), mark])
 }
 
-function drawNode(canvas: ChartCanvas, chart: ServiceRulesChart, { box, pod }: RulesNodeLayout, index: number): void {
-  const { node, pod: letter } = chart.endpoints[index]!
-  const { x, y, w, h } = box
-  canvas.add(node, { ...box, h: h + 29 }, [
-    createPath(`M${x} ${y}v${h}h${w}v${-h}`, { stroke: ink, width: 4.5, cap: 'butt' }),
-    createLabel(x + w / 2, y + h + 24, index === 0 ? canvas.t('rules.close-up', { node }) : node, {
-      anchor: 'middle',
-      weight: 650,
-    }),
-    drawPodHexagon(...pod, POD_RADIUS, letter, getColour('kubelet'), getColour('kubelet', 'on')),
-  ])
-  if (chart.stage !== 'listed') return
+function addWheels(canvas: ChartCanvas, pods: readonly string[], { wheel, radius, note }: RulesLayout): void {
+  const box = getSquare(wheel, radius)
+  const paint = { r: radius, fill: getColour('kube-proxy', 'soft'), stroke: proxyColour, width: 2.5 }
 
-  const status = createBox(pod[0] - 104, pod[1] - 14, 72, 28)
-  canvas.add(`${node}/ready`, status, [centreLabel(status, 'Ready', { weight: 700, fill: served })])
+  for (const depth of [2, 1]) {
+    const behind = { ...box, x: box.x + depth * STACK_OFFSET }
+    const disc = fillBox(behind, { ...paint, opacity: 1 - 0.3 * depth })
+    canvas.add(`wheel/${depth}`, behind, [disc], slideIn(box.x - behind.x, 0, WRITTEN + CHANGE))
+  }
+
+  const slices = drawWheel(wheel, radius, pods, { isClockwise: true }).filter(shape => shape.is !== 'text')
+  canvas.add('wheel', box, [slices, drawHub(wheel)], { ...popIn(WRITTEN), replaces: [WRITTEN, WRITTEN + CHANGE] })
+
+  const everywhere = centreLabel(note, canvas.t('rules.every-node'), { weight: 700, fill: proxyColour })
+  canvas.add('wheel/note', note, [everywhere], fadeIn(WRITTEN + 2 * CHANGE))
 }
 
-function drawMissingRules(canvas: ChartCanvas, node: RulesNodeLayout): void {
-  const box = getWheelBox(node)
-  const lines = splitInTwoLines(canvas.t('rules.none')).map((line, row) =>
-    centreLabel({ ...box, y: box.y + (row - 0.5) * LINE_HEIGHT }, line, { fill: soft }),
-  )
-  canvas.add('no-rules', box, [fillBox(box, { r: node.radius, stroke: edge, width: 2, dash: '7 5' }), lines])
+/** A part of their own, so that they stay above the slice that is picked. */
+function addSliceLabels(canvas: ChartCanvas, pods: readonly string[], { wheel, radius }: RulesLayout): void {
+  const labels = drawWheel(wheel, radius, pods, { isClockwise: true }).filter(shape => shape.is === 'text')
+
+  canvas.add('wheel/labels', getSquare(wheel, radius), labels, popIn(WRITTEN))
 }
 
-function drawRules(canvas: ChartCanvas, chart: ServiceRulesChart, node: RulesNodeLayout, index: number): void {
-  const id = chart.endpoints[index]!.node
-  const labels = chart.endpoints.map(({ pod }) => (index === 0 ? pod : ''))
-  canvas.add(`${id}/kernel`, getWheelBox(node), drawWheel(node.wheel, node.radius, labels), popIn(WRITTEN))
+/** On a slide, the name moves above the wheel once the arrow has gone. */
+function addWheelName(canvas: ChartCanvas, { wheel, name: [left, y] }: RulesLayout, isVisited: boolean): void {
+  const name = canvas.t('rules.name')
+  const style = { size: 22, weight: 700, fill: proxyColour }
+  const width = measureLabel(name, style)
+  const x = isVisited && !canvas.isPortrait ? wheel[0] - width / 2 : left
 
-  const { shape, colour } = drawComponentBox('kube-proxy', node.port, true)
-  const port = centreLabel(node.port, String(chart.nodePort), { weight: 700, fill: colour })
-  canvas.add(`${id}/port`, node.port, [shape, port], fadeIn(WRITTEN + CHANGE))
-
-  const isWriting = chart.stage === 'written'
-  if (!isWriting && index > 0) return
-
-  const box = fillBox(node.proxy, isWriting ? { fill: proxyColour } : { fill: paper, stroke: faint, width: 2 })
-  canvas.add(`${id}/kube-proxy`, node.proxy, [
-    box,
-    drawName('kube-proxy', node.proxy, 'kube-proxy', isWriting ? colour : soft),
-  ])
+  const motion = isVisited ? morph(0, CHANGE) : fadeIn(WRITTEN)
+  canvas.add('wheel/name', createBox(x, y - 20, width, 26), [createLabel(x, y, name, style)], motion)
 }
 
-function drawLabels(
-  canvas: ChartCanvas,
-  { service }: ServiceRulesChart,
-  { wheel, radius, port }: RulesNodeLayout,
-): void {
-  const pill = createBox(wheel[0] - 90, wheel[1] - radius - 27, 180, 30)
-  const style = { weight: 700, fill: proxyColour }
-  const name = [drawComponentBox('kube-proxy', pill, false).shape, centreLabel(pill, canvas.t('rules.name'), style)]
-  canvas.add('rules/name', pill, name, fadeIn(WRITTEN))
-
-  const note = createBox(0, port.y + port.h + 8, 138, 4 * LINE_HEIGHT)
-  const lines = [`Service ${service}`, ...wrapText(canvas.t('rules.node-port'), note.w, {})].map((line, row) =>
-    createLabel(note.x, note.y + 20 + row * LINE_HEIGHT, line, row === 0 ? style : { fill: soft }),
-  )
-  canvas.add('service', note, lines, fadeIn(WRITTEN + CHANGE))
-}
-
-function drawWrites(canvas: ChartCanvas, { watch, watchLabel, nodes }: RulesLayout): void {
+function addWritingProxy(canvas: ChartCanvas, { proxy, routes }: RulesLayout): void {
   const [event, write] = canvas.messages
-  const api = getColour('kube-apiserver')
-  const notification = [
-    drawArrow(watch, api, '0.1 10', ARROW),
-    createLabel(...watchLabel, 'watch', { anchor: 'middle', weight: 700, fill: api }),
-  ]
-  const watchBox = getBoundingBox([
-    ...watch.map(([x, y]) => createBox(x - 10, y - 10, 20, 20)),
-    createBox(watchLabel[0] - 32, watchLabel[1] - 18, 64, 24),
-  ])
-  canvas.addMessage(event!, watchBox, { x: watch[0][0] }, notification, wipe(canvas.isPortrait ? 'down' : 'left', LEAD))
+  const idle = drawLoop('kube-proxy', proxy, ['kube-proxy'], 'idle')
+  const overlays = [createOverlay(proxy, idle, [CHANGE, ARRIVED])]
 
-  const arrows = nodes.map(({ proxy, wheel: [x, y], radius }, index) =>
-    drawArrow(
-      [
-        [x, proxy.y + proxy.h],
-        [x, y - radius - (index === 0 ? 28 : 2)],
-      ],
-      proxyColour,
-      undefined,
-      ARROW,
-    ),
-  )
-  const { proxy, wheel } = nodes[0]!
-  const verb = createLabel(wheel[0] + 12, proxy.y + proxy.h + 24, canvas.t('rules.writes'), {
-    weight: 700,
-    fill: proxyColour,
+  canvas.add('kube-proxy', proxy, drawLoop('kube-proxy', proxy, ['kube-proxy'], 'acting'), {
+    ...fadeIn(ARRIVED, 0),
+    overlays,
   })
-  canvas.addMessage(
-    write!,
-    getBoundingBox(nodes.map(({ box }) => box)),
-    { y: proxy.y },
-    [...arrows, verb],
-    wipe('down', NOTIFIED + CHANGE),
-  )
+  addRoutedMessage(canvas, event!, routes.watch, traceRoute(routes.watch, LEAD))
+  addRoutedMessage(canvas, write!, routes.write, traceRoute(routes.write, ARRIVED + CHANGE))
+}
+
+function addSleepingProxy(canvas: ChartCanvas, { proxy }: RulesLayout): void {
+  const sleep = createBox(proxy.x + proxy.w + 10, proxy.y, 36, 34)
+
+  canvas.add('kube-proxy', proxy, drawLoop('kube-proxy', proxy, ['kube-proxy'], 'idle'))
+  canvas.add('kube-proxy/sleep', sleep, drawSleep([sleep.x, sleep.y + sleep.h]))
 }
 
 export function drawServiceRules(canvas: ChartCanvas, chart: ServiceRulesChart): void {
   const layout = layOutRules(canvas.isPortrait)
-  const closeUp = layout.nodes[0]!
+  const pods = listPodNames(chart)
+  const isVisited = chart.stage === 'visited'
 
-  layout.nodes.forEach((node, index) => drawNode(canvas, chart, node, index))
-  if (chart.stage !== 'visited') drawEndpointSlice(canvas, chart, layout.server)
+  for (const [index, pod] of pods.entries()) {
+    const { centre } = layout.pods[index]!
+    canvas.add(`pod/${pod}`, getSquare(centre, POD_RADIUS), drawPod(centre, POD_RADIUS, pod, 'ready'))
+  }
+  if (!isVisited) addEndpointSlice(canvas, pods, layout)
+
   if (chart.stage === 'listed') {
-    drawController(canvas, layout)
-    return drawMissingRules(canvas, closeUp)
+    addController(canvas, layout)
+    return addMissingWheel(canvas, layout)
   }
 
-  layout.nodes.forEach((node, index) => drawRules(canvas, chart, node, index))
-  drawLabels(canvas, chart, closeUp)
-  if (chart.stage === 'visited') return drawVisits(canvas, chart, layout)
+  addWheels(canvas, pods, layout)
+  addWheelName(canvas, layout, isVisited)
+  if (isVisited) {
+    addSleepingProxy(canvas, layout)
+    addVisits(canvas, chart, layout)
+  } else {
+    addWritingProxy(canvas, layout)
+  }
+  addSliceLabels(canvas, pods, layout)
+}
 
-  canvas.add('needle', getWheelBox(closeUp), drawNeedle(closeUp), popIn(WRITTEN))
-  drawWrites(canvas, layout)
+export function describeServiceRules(chart: ServiceRulesChart, translate: Translate): string {
+  const { stage, service, picks } = chart
+  const pods = listPodNames(chart)
+  const shares = pods.map(pod => `${pod} (${picks.filter(pick => pick === pod).length})`)
+  const params = { service, count: picks.length, pods: (stage === 'visited' ? shares : pods).join(', ') }
+
+  return translate({ key: `scene.chart.rules.alt.${stage}`, params })
 }

@@ -1,115 +1,136 @@
-/** Visitors enter a node. The needle spins for each, and a number counts up beside the pod that it picks. */
+/** The needle spins for each visitor, and a number counts up beside the pod that it picks. */
 import type { ServiceRulesChart } from '../../frames/chart-types.ts'
-import type { Tween } from '../drawing-pieces.ts'
+import type { RenderedPart, Tween } from '../drawing-pieces.ts'
 import type { Box, Shape } from '../shapes.ts'
 import type { ChartCanvas } from './chart-builder.ts'
-import type { RulesLayout, RulesNodeLayout } from './service-rules-layout.ts'
-import { createPath, createRect, getBoundingBox, ink, paper } from '../shapes.ts'
-import { centreLabel, createBox, createLabel } from './chart-builder.ts'
-import { createOverlay, fadeIn, LEAD, TRIP, wipe } from './motion-presets.ts'
-import { POD_RADIUS } from './service-rules-layout.ts'
-import { drawTraffic, served } from './visitors.ts'
-import { getSliceAngle, getWheelPoint } from './wheel.ts'
+import type { Lane, RulesLayout } from './service-rules-layout.ts'
+import { getBoundingBox, paper, served } from '../shapes.ts'
+import { centreLabel, createBox, fillBox, getSquare } from './chart-builder.ts'
+import { CHANGE, createOverlay, fadeIn, LEAD, wipe } from './motion-presets.ts'
+import { drawCrowd, drawTraffic } from './visitors.ts'
+import { drawNeedle, drawWheel, getSliceAngle } from './wheel.ts'
 
-const HUB_RADIUS = 9
 /** In degrees from the middle of a slice, so that the needle leaves its letter clear. */
-const NEEDLE_OFFSET = -36
-const REST_ANGLE = 24
-const BEND = 30
-/** In ms. The first spins are slow enough to follow. */
-const SPIN = { slowCount: 3, slow: 450, fast: 80 }
+const NEEDLE_OFFSET = -32
+const START_ANGLE = -90
+/** In px. */
+const DOT_RADIUS = 12
+const CROWD_SIZE = 60
 
-function getPickTime(visitCount: number): number {
-  const slowCount = Math.min(visitCount, SPIN.slowCount)
-  return LEAD + TRIP + slowCount * SPIN.slow + (visitCount - slowCount) * SPIN.fast
+/** The first visitors come one at a time, slowly enough to follow. The others flow. */
+const SLOW_COUNT = 3
+/** In ms. */
+const SLOW = { trip: 320, spin: 560 }
+const SLOW_VISIT = SLOW.spin + 2 * SLOW.trip
+const FAST_VISIT = 70
+const FLOW_START = LEAD + SLOW_COUNT * SLOW_VISIT
+
+/** A visitor's pod, and times in ms: it sets off, reaches the wheel, leaves it, and reaches the pod. */
+interface Visit {
+  podIndex: number
+  start: number
+  spinStart: number
+  spinEnd: number
+  end: number
 }
 
-export function getWheelBox({ wheel: [x, y], radius }: RulesNodeLayout): Box {
-  return createBox(x - radius, y - radius, 2 * radius, 2 * radius)
+export const listPodNames = ({ endpoints }: ServiceRulesChart): string[] => endpoints.map(({ pod }) => pod)
+
+function scheduleVisit(podIndex: number, order: number): Visit {
+  if (order < SLOW_COUNT) {
+    const start = LEAD + order * SLOW_VISIT
+    const spinStart = start + SLOW.trip
+    return { podIndex, start, spinStart, spinEnd: spinStart + SLOW.spin, end: start + SLOW_VISIT }
+  }
+
+  const start = FLOW_START + CHANGE + (order - SLOW_COUNT) * FAST_VISIT
+  return { podIndex, start, spinStart: start, spinEnd: start + FAST_VISIT, end: start + FAST_VISIT }
 }
 
-export function drawNeedle({ wheel, radius }: Pick<RulesNodeLayout, 'wheel' | 'radius'>, angle = REST_ANGLE): Shape[] {
-  const corners = [-90, 0, 90].map(side => getWheelPoint(wheel, side ? HUB_RADIUS - 1 : 0.85 * radius, angle + side))
-  const hub = createRect(wheel[0] - HUB_RADIUS, wheel[1] - HUB_RADIUS, 2 * HUB_RADIUS, 2 * HUB_RADIUS, {
-    r: HUB_RADIUS,
-    fill: ink,
-  })
+function addSpins(canvas: ChartCanvas, pods: readonly string[], visits: readonly Visit[], layout: RulesLayout): void {
+  const { wheel, radius } = layout
+  const box = getSquare(wheel, radius)
 
-  return [
-    createPath(`M${corners.map(corner => corner.join(' ')).join('L')}z`, { fill: ink, stroke: paper, width: 1.5 }),
-    hub,
-  ]
-}
-
-function drawSpins(canvas: ChartCanvas, { endpoints, picks }: ServiceRulesChart, node: RulesNodeLayout): void {
-  const pods = endpoints.map(({ pod }) => pod)
-  const angles = [
-    REST_ANGLE,
-    ...picks.map((pod, visit) => 360 * (visit + 1) + getSliceAngle(pods.indexOf(pod), pods.length) + NEEDLE_OFFSET),
-  ]
-  const rotate = (visit: number) => `rotate(${angles[visit]! - angles.at(-1)!}deg)`
-  const tweens = picks.map((_, visit): Tween => [
+  // A slow spin makes a whole turn more than it needs.
+  const getAngle = ({ podIndex }: Visit, order: number) =>
+    360 * Math.min(order + 1, SLOW_COUNT) + getSliceAngle(podIndex, pods.length, true) + NEEDLE_OFFSET
+  const angles = [START_ANGLE, ...visits.map(getAngle)]
+  const rotate = (order: number) => `rotate(${angles[order]! - angles.at(-1)!}deg)`
+  const tweens = visits.map(({ spinStart, spinEnd }, order): Tween => [
     'transform',
-    rotate(visit),
-    rotate(visit + 1),
-    getPickTime(visit),
-    getPickTime(visit + 1),
+    rotate(order),
+    rotate(order + 1),
+    spinStart,
+    spinEnd,
   ])
 
-  canvas.add('needle', getWheelBox(node), drawNeedle(node, angles.at(-1)!), { tweens })
+  // Only slow picks are highlighted, since the others would flicker. An overlay covers the needle, so it has its own.
+  const drawPick = ({ podIndex }: Visit) => drawWheel(wheel, radius, pods, { isClockwise: true, picked: podIndex })
+  const overlays = visits.slice(0, SLOW_COUNT).map((visit, order) => {
+    const shapes = [...drawPick(visit), ...drawNeedle(layout, angles[order + 1]!)]
+    return createOverlay(box, shapes, [visit.spinEnd, visit.end + CHANGE])
+  })
+
+  const last = visits.at(-1)!
+  const slices = drawPick(last).filter(shape => shape.is !== 'text')
+  canvas.add('wheel/pick', box, slices, { ...fadeIn(last.end), overlays })
+  canvas.add('needle', box, drawNeedle(layout, angles.at(-1)!), { tweens })
+}
+
+function createMovingDot([from, to]: Lane, start: number, end: number, hiddenAt = end): RenderedPart {
+  const box = getSquare(to, DOT_RADIUS)
+  const dot = fillBox(box, { r: DOT_RADIUS, fill: served, stroke: paper, width: 2 })
+  const move: Tween = ['transform', `translate(${from[0] - to[0]}px, ${from[1] - to[1]}px)`, 'none', start, end]
+
+  return createOverlay(box, [dot], [start, hiddenAt], [move])
 }
 
 /** Counts one more at each of the times. */
-function drawCounter(canvas: ChartCanvas, id: string, box: Box, times: readonly number[]): void {
-  const draw = (value: number) => [centreLabel(box, String(value), { size: box.h, weight: 750, fill: served })]
-  const overlays = times.map((time, value) => createOverlay(box, draw(value), [times[value - 1] ?? LEAD, time]))
+function addCounter(canvas: ChartCanvas, id: string, box: Box, times: number[], draw: (count: number) => Shape): void {
+  const overlays = times.map((time, count) => createOverlay(box, [draw(count)], [times[count - 1] ?? CHANGE, time]))
 
-  canvas.add(id, box, draw(times.length), { ...fadeIn(times.at(-1) ?? LEAD, 0), overlays })
+  canvas.add(id, box, [draw(times.length)], { ...fadeIn(times.at(-1) ?? CHANGE, 0), overlays })
 }
 
-/** From a slice of the first node's wheel to its pod. */
-function traceLane({ isPortrait }: ChartCanvas, nodes: RulesLayout['nodes'], index: number): string {
-  const { wheel, radius, box } = nodes[0]!
-  const [podX, podY] = nodes[index]!.pod
-  const [x, y] = getWheelPoint(wheel, radius + 8, [140, 14, -28][index]!)
-  const end = podY - POD_RADIUS - 6
+function addCrowd(canvas: ChartCanvas, visits: readonly Visit[], { crowd, entrance, pods }: RulesLayout): void {
+  const overlays = visits
+    .slice(0, SLOW_COUNT)
+    .flatMap(({ podIndex, start, spinStart, spinEnd, end }) => [
+      createMovingDot(entrance, start, spinStart, spinEnd),
+      createMovingDot(pods[podIndex]!.lane, spinEnd, end),
+    ])
+  canvas.add('visitor', getSquare(crowd, CROWD_SIZE), drawCrowd(crowd, CROWD_SIZE), { ...fadeIn(CHANGE), overlays })
 
-  if (index === 0) return `M${x} ${y}Q${x - 20} ${podY - 20} ${podX - POD_RADIUS - 4} ${podY - 8}`
-  if (isPortrait && podX < x) return `M${x} ${y}H${box.x + box.w + 12}V${nodes[index]!.box.y - 10}H${podX}V${end}`
-  return `M${x} ${y}H${podX - BEND}q${BEND} 0 ${BEND} ${BEND}V${end}`
+  const box = createBox(0, crowd[1] + 38, 2 * crowd[0] + 16, 32)
+  const draw = (count: number) =>
+    centreLabel(box, canvas.t('rules.visitor-count', { count }), { size: 24, weight: 700, fill: served })
+  const times = visits.map(({ start }) => start)
+  addCounter(canvas, 'visitors/count', box, times, draw)
 }
 
-export function drawVisits(canvas: ChartCanvas, chart: ServiceRulesChart, { nodes }: RulesLayout): void {
-  const closeUp = nodes[0]!
-  const { box, port, wheel } = closeUp
-  const times = chart.picks.map((_, visit) => getPickTime(visit + 1))
+function addFlow(canvas: ChartCanvas, turn: number, lanes: readonly Lane[]): void {
+  const box = getBoundingBox(lanes.flat().map(point => getSquare(point, DOT_RADIUS)))
+  const shapes = lanes.map(([from, to]) => drawTraffic(`M${from.join(' ')}L${to.join(' ')}`))
+  const motion = wipe(canvas.isPortrait ? 'down' : 'right', FLOW_START + turn * CHANGE, CHANGE)
 
-  drawSpins(canvas, chart, closeUp)
-  drawCounter(canvas, 'visitors/count', createBox(0, box.y, 80, 52), times)
-  const label = createLabel(0, box.y + 74, canvas.t('rules.visitors'), { size: 22, weight: 700, fill: served })
-  canvas.add('visitor', createBox(0, box.y + 54, 120, 28), [label])
+  canvas.addMessage(canvas.messages[turn]!, box, { x: box.x }, shapes, motion)
+}
 
-  for (const [index, { pod }] of chart.endpoints.entries()) {
-    const [x, y] = nodes[index]!.pod
-    const counter = index === 0 ? createBox(x + 34, y - 40, 64, 42) : createBox(x - 76, y - 72, 64, 42)
-    drawCounter(
-      canvas,
-      `visits/${pod}`,
-      counter,
-      times.filter((_, visit) => chart.picks[visit] === pod),
-    )
+export function addVisits(canvas: ChartCanvas, chart: ServiceRulesChart, layout: RulesLayout): void {
+  const pods = listPodNames(chart)
+  const visits = chart.picks.map((pod, order) => scheduleVisit(pods.indexOf(pod), order))
+
+  addSpins(canvas, pods, visits, layout)
+  addCrowd(canvas, visits, layout)
+
+  for (const [index, pod] of pods.entries()) {
+    const box = getSquare(layout.pods[index]!.counter, 35)
+    const times = visits.filter(({ podIndex }) => podIndex === index).map(({ end }) => end)
+    const draw = (count: number) => centreLabel(box, String(count), { size: 48, weight: 750, fill: served })
+    addCounter(canvas, `visits/${pod}`, box, times, draw)
   }
 
-  const [arrival, forwarding] = canvas.messages
-  const entry = createBox(24, box.y + 88, port.x - 24, wheel[1] - box.y - 80)
-  const entering = drawTraffic(`M32 ${entry.y + 8}V${wheel[1] - BEND}q0 ${BEND} ${BEND} ${BEND}H${port.x - 6}`)
-  const lanes = nodes.map((_, index) => drawTraffic(traceLane(canvas, nodes, index)))
-  canvas.addMessage(arrival!, entry, { x: entry.x }, entering, wipe('right', LEAD))
-  canvas.addMessage(
-    forwarding!,
-    getBoundingBox(nodes.map(node => node.box)),
-    { x: wheel[0] },
-    lanes,
-    wipe('right', LEAD + TRIP),
-  )
+  const exits = layout.pods.map(({ lane }) => lane)
+  addFlow(canvas, 0, [layout.entrance])
+  addFlow(canvas, 1, exits)
 }

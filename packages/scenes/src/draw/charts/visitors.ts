@@ -1,10 +1,12 @@
 /** Steady traffic to a Service: the lanes to its pods, a figure that sums them up, and a strip of its history. */
+import type { Point } from '#base/geometry'
 import type { Outage } from '../../frames/workload-chart-types.ts'
 import type { Box, Shape } from '../shapes.ts'
 import {
   createCross,
   createPath,
   createRect,
+  createSymbol,
   createTick,
   edge,
   faint,
@@ -81,6 +83,14 @@ export function drawTraffic(pathData: string, colour = served): Shape[] {
     createPath(pathData, { stroke: edge, width: 1.2, opacity: 0.6 }),
     createPath(pathData, { stroke: colour, width: 12, dash: `0.01 ${FLOW_PERIOD / 6 - 0.01}`, flows: true }),
   ]
+}
+
+/** Three people side by side. `size` is the height of the one in the middle, in px. */
+export function drawCrowd([x, y]: Point, size: number, colour = served): Shape[] {
+  return [-1, 1, 0].map(side => {
+    const height = round(side ? 0.62 * size : size)
+    return createSymbol('user', round(x + 0.68 * side * size - height / 2), round(y - height / 2), height, colour)
+  })
 }
 
 /** The counterpart of `createCross`. */

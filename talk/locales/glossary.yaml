@@ -49,6 +49,7 @@ en:
   filtering: &filtering The scheduling phase that rules out the nodes on which a pod can’t run.
   filter: *filtering
   graduated: The CNCF’s highest maturity level, after sandbox and incubating.
+  health check: A test that is repeated to see whether something still answers. A load balancer stops using a node that fails it.
   heartbeat: The regular Lease renewal that shows a node is alive.
   high availability: Running several copies of the control plane, so that it survives the loss of a machine.
   image: The packaged files from which a container starts.
@@ -190,6 +191,7 @@ fr:
   filtrer: *filtering
   graduated: Le plus haut niveau de maturité de la CNCF, après sandbox et incubating.
   haute disponibilité: Faire tourner plusieurs copies du plan de contrôle pour qu’il survive à la perte d’une machine.
+  health check: Un test répété pour savoir si un élément répond encore. Un load balancer cesse d’utiliser un nœud qui y échoue.
   heartbeat: Le renouvellement régulier du Lease, qui montre qu’un nœud est en vie.
   image: L’ensemble de fichiers à partir duquel un conteneur démarre.
   imagepullbackoff: L’image n’a pas pu être téléchargée et le kubelet attend avant de réessayer.

@@ -120,13 +120,13 @@ en:
     off: 'A dead machine can’t report its death: {pod} still gets traffic.'
     not-ready: kubectl now shows the node as NotReady.
     out-of-service: The list has changed, but the nodes still use the old rules.
-    rules: Errors stop, except for those who use {node}’s own address.
+    rules: Errors stop, because the balancer has already dropped {node}.
   node-lost:
     tolerated: Admission added these {seconds, number} seconds when {pod} was created.
     evicted: '{pod} stays Terminating until its node comes back or is removed.'
     replaced: 'Pods never move: this is a new pod, with a new name.'
     bound: The second clue pays off.
-    ready: Minutes of waiting, then seconds to start.
+    ready: Minutes of waiting, then seconds to start a cached image.
     repaired: Nothing moves back, and nobody had to get up.
   etcd-raft:
     three: How many of these three can we afford to lose?
@@ -257,13 +257,13 @@ fr:
     off: 'Une machine morte ne prévient pas : {pod} reçoit encore du trafic.'
     not-ready: kubectl affiche maintenant le nœud en NotReady.
     out-of-service: La liste a changé, mais les nœuds gardent les anciennes règles.
-    rules: Plus d’erreur, sauf en passant par l’adresse de {node}.
+    rules: Plus d’erreur, car le load balancer a déjà écarté {node}.
   node-lost:
     tolerated: L’admission a ajouté ces {seconds, number} secondes à la création de {pod}.
     evicted: '{pod} reste Terminating jusqu’au retour ou au retrait de son nœud.'
     replaced: 'Un pod ne déménage pas : c’est un nouveau pod, un autre nom.'
     bound: Voilà à quoi servait le second indice.
-    ready: Des minutes d’attente, puis quelques secondes pour démarrer.
+    ready: Avec l’image en cache, le démarrage prend quelques secondes.
     repaired: Rien ne revient en arrière, et personne n’a dû se lever.
   etcd-raft:
     three: Combien de ces trois membres peut-on perdre ?

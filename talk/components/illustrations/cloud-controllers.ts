@@ -149,7 +149,7 @@ export function drawCloudControllers(language: Language, isPortrait = false): Il
   const write = createPart('write', drawRoute(routes.write, hue), { comes: directions.write, turn: OPENING.write })
 
   return [
-    { parts: [...stage, service, idle, ...visitors, ...question], altText: t('descriptions.pending') },
+    { parts: [...stage, service, idle, ...visitors, ...question], altText: t('descriptions.pending'), isPrinted: true },
     {
       parts: [...stage, service, acting, ...visitors, ...balancer, watch, request],
       overlays: [showBetween(0, ASKING.wake + 1, idle), ...question.map(part => showBetween(0, ASKING.balancer, part))],

@@ -1,4 +1,4 @@
 /** Escapes and formats text, without a framework. */
 export { escapeHtml } from '#base/html'
 export { renderInlineCode, splitInlineCode } from './src/inline-code.ts'
-export { getPageCounter } from './src/slide/page-counter.ts'
+export { getCountedLayout, getPageCounter } from './src/slide/page-counter.ts'

@@ -12,13 +12,16 @@ export interface PageNotes {
 
 const RE_RULE = /^(?:\*\*\*|<hr \/>)$/m
 
+const formatArrow = (_click: number, opensPage: boolean): string => (opensPage ? '' : '▸')
+
 /**
  * Divides a slide's notes among its printed pages, and leaves out the passage that follows a script. A page gets the
  * parts since the previous page, up to its own click. The last page also gets the rest.
  * @param notes the slide's notes, as Markdown or HTML
  * @param clicks the click that each page shows, in ascending order
+ * @param formatMarker returns what precedes the text of a click
  */
-export function splitNotes(notes: string, clicks: readonly number[]): PageNotes {
+export function splitNotes(notes: string, clicks: readonly number[], formatMarker = formatArrow): PageNotes {
   const [printed = ''] = notes.split(PASSAGE_RULE, 1)
   const parts = splitAtClicks(printed)
 
@@ -29,8 +32,8 @@ export function splitNotes(notes: string, clicks: readonly number[]): PageNotes 
   const pages = clicks.map(() => '')
   for (const [index, { click, start, end }] of parts.entries()) {
     const page = clicks.findIndex((shown, at) => shown >= click || at === clicks.length - 1)
-    const opensPage = page > 0 ? pages[page]!.trim() === '' : index === 0
-    pages[page] += (opensPage ? '' : '▸') + printed.slice(start, end)
+    const opensPage = page > 0 && pages[page]!.trim() === ''
+    pages[page] += (index === 0 ? '' : formatMarker(click, opensPage)) + printed.slice(start, end)
   }
   return { pages: pages.map(text => text.trim()), background: printed.slice(last.end).trim() }
 }

@@ -4,6 +4,8 @@ import { SLIDEV_SELECTORS } from '#client/slidev'
 export interface SlideNotes {
   /** One-based. */
   slide: number
+  /** As in its footer, where an appendix has A1, A2… */
+  number: string
   title: string
   /** HTML for each of its printed pages. */
   pages: string[]
@@ -32,6 +34,7 @@ const STYLE = `
 .notes-text hr:last-child { display: none }
 .notes-text .katex .katex-mathml { all: revert }
 .notes-text .katex .katex-html { display: none }
+.notes-text .notes-click { padding: 0 1.2mm; border: 0.6pt solid #000; border-radius: 1mm; font-size: 9.5pt }
 h1.notes-text { margin: 0 0 5mm; font-size: 20pt; font-weight: 700; line-height: 1.2 }
 h2.notes-text { margin: 0 0 2.5mm; font-size: 13pt; font-weight: 700; line-height: 1.3; break-after: avoid }
 h2.notes-text .notes-number { margin-inline-end: 2mm; color: #555 }
@@ -101,9 +104,9 @@ function arrange({ title, slides, printed }: NotesDocument & { printed: string }
 
   parent.append(createElement('h1', 'notes-text', title))
   for (const notes of slides) {
-    const { slide, title } = notes
+    const { slide, number, title } = notes
     const pictures = containers.filter(({ id }) => Number.parseInt(id) === slide).map(createPicture)
-    const heading = createElement('h2', 'notes-text', createElement('span', 'notes-number', `${slide} `), title)
+    const heading = createElement('h2', 'notes-text', createElement('span', 'notes-number', `${number} `), title)
     parent.append(createElement('section', 'notes-slide', heading, ...createBody(pictures, notes)))
   }
 

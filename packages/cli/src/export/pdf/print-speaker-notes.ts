@@ -3,6 +3,7 @@ import type { NotesDocument, SlideNotes } from './arrange-notes-pages.ts'
 import type { PrintViewOptions } from './export-pdf.ts'
 import { writeFile } from 'node:fs/promises'
 import { resolve } from 'node:path'
+import { getCountedLayout, getPageCounter } from '#client/text'
 import { splitNotes } from '#formats/read-slides'
 import { withPrintTimeout } from '../../browser/timeout.ts'
 import { writeAtomically } from '../../safe-write/atomic-write.ts'
@@ -18,22 +19,31 @@ import { replaceVariableFonts } from './replace-variable-fonts.ts'
 
 export type NotesPdfOptions = PrintViewOptions & Omit<NotesDocument, 'slides'>
 
+const RE_STEP_MARKER = /▸\d+(?= )/g
+
+/** A slide opens at step 1, so its first click leads to step 2. */
+const formatStepMarker = (click: number) => `▸${click + 1} `
+
 function renderMarkdown(text: string): string {
   return renderArticlePassages(text, [[1, text.split('\n').length]])
 }
 
 /** Renders the speaker notes of each printed page as HTML. */
 export async function renderNotes(entry: string, getClicks: PageClicks): Promise<SlideNotes[]> {
-  return (await loadSlides(entry)).flatMap(slide => {
+  const slides = await loadSlides(entry)
+  const layouts = slides.map(({ frontmatter }) => getCountedLayout(frontmatter))
+
+  return slides.flatMap(slide => {
     const { index, title = '', note = '' } = slide
     const clicks = getClicks(slide)
     if (clicks.length === 0) return []
 
-    const { pages, background } = splitNotes(note, clicks)
+    const { pages, background } = splitNotes(note, clicks, formatStepMarker)
     return {
       slide: index + 1,
+      number: getPageCounter(layouts, index + 1).number,
       title: title.replaceAll('\u2060', ''),
-      pages: pages.map(renderMarkdown),
+      pages: pages.map(text => renderMarkdown(text).replace(RE_STEP_MARKER, '<b class="notes-click">$&</b>')),
       background: renderMarkdown(background),
     }
   })

@@ -2,6 +2,7 @@
 export { formatUnitTitle, getExerciseLink, getLinks, getReadingLink, TABS } from './src/site/links.ts'
 export type { View } from './src/site/page-state.ts'
 export { getPageState, HEADER_ID, openResults, resolveSiteUrl, subscribe } from './src/site/page-state.ts'
+export { getDownloadName, getPdfName } from './src/site/pdf-names.ts'
 export { chooseLanguage, COLOUR_SCHEME_KEY } from './src/site/preferences.ts'
 export type { ExerciseProgress } from './src/site/progress.ts'
 export { formatDate, getWorkKey, readProgress, resetProgress, setPlace, updateProgress } from './src/site/progress.ts'

@@ -5,6 +5,7 @@ import type { SiteHeader } from '../site/render-site-header.ts'
 import type { GlossaryEntry } from './build-glossary.ts'
 import type { PagePicture } from './page-picture.ts'
 import type { PagePassage } from './passages.ts'
+import { getPdfName } from '#client/site'
 import { renderInlineCode } from '#client/text'
 import { escapeHtml, renderMetaTags } from '../site/meta-tags.ts'
 import { extractAnnotatedCode } from './annotated-code.ts'
@@ -235,10 +236,14 @@ export function renderReadingPage(reading: ReadingView, context: PageContext): s
     date &&
     new Intl.DateTimeFormat(language, { month: 'long', year: 'numeric', timeZone: 'UTC' }).format(new Date(date))
   const byline = [meta.authors.join(', '), formattedDate].filter(Boolean).join(', ')
+  const listPdfLink = (kind: 'paper' | 'notes') => {
+    const label = translate({ key: `reading.${kind}` })
+    return links[kind] ? [[links[kind], label, getPdfName(title, label)] as const] : []
+  }
   const sidebar = renderSidebar(passages, context, [
     ...(glossary.length > 0 ? [[`#${GLOSSARY_ID}`, translate({ key: 'reading.words' })] as const] : []),
-    ...(links.paper ? [[links.paper, translate({ key: 'reading.paper' })] as const] : []),
-    ...(links.notes ? [[links.notes, translate({ key: 'reading.notes' })] as const] : []),
+    ...listPdfLink('paper'),
+    ...listPdfLink('notes'),
   ])
   const chapters = context.listedChapters ?? []
   const minutes = sumMinutes(chapters.filter(({ isExtra }) => !isExtra)) || getReadingMinutes(reading)

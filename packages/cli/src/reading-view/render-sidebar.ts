@@ -1,25 +1,27 @@
 import type { PageContext } from './page.ts'
 import type { PagePassage } from './passages.ts'
-import { escapeHtml } from '../site/meta-tags.ts'
+import { escapeHtml, renderDownload } from '../site/meta-tags.ts'
 import { groupByChapter, listFirstOffers, renderLanguage } from './passages.ts'
 
 export function getExerciseUrl(id: string, { links }: PageContext): string {
   return `${links.cluster}#task/${encodeURIComponent(id)}`
 }
 
-const renderLink = (url: string, text: string) => `<a href="${escapeHtml(url)}">${escapeHtml(text)}</a>`
+function renderLink(url: string, text: string, fileName?: string): string {
+  return `<a href="${escapeHtml(url)}"${renderDownload(fileName)}>${escapeHtml(text)}</a>`
+}
 
 /**
  * Lists the lesson's chapters, with their sections and exercises. In the browser, `data-unit` finds a chapter's
  * progress in the site's table of contents.
  * @param passages the page's passages
  * @param context the page's context
- * @param lastLinks URLs and their labels, which follow the chapters
+ * @param lastLinks URLs and their labels, which follow the chapters. One with a file name is a download
  */
 export function renderSidebar(
   passages: readonly PagePassage[],
   context: PageContext,
-  lastLinks: readonly (readonly [url: string, label: string])[],
+  lastLinks: readonly (readonly [url: string, label: string, fileName?: string])[],
 ): string {
   const offers = listFirstOffers(passages, context)
   const renderExercises = ({ id }: PagePassage) =>
@@ -44,6 +46,6 @@ export function renderSidebar(
     const below = items.length > 0 ? `<ul>${items.join('')}</ul>` : ''
     return `<li${unit < 0 ? '' : ` data-unit="${unit}"`}>${renderLink(`#${head.id}`, head.title)}${below}</li>`
   })
-  const last = lastLinks.map(([url, label]) => `<li>${renderLink(url, label)}</li>`)
+  const last = lastLinks.map(link => `<li>${renderLink(...link)}</li>`)
   return `<ul class="chapters">${[...chapters, ...last].join('')}</ul>`
 }

@@ -8,7 +8,8 @@ import { LOGO_STYLES, SEARCH_INDEX, SITE_SCRIPT } from './site-paths.ts'
 /**
  * Makes a folder of the site available offline. Files with a content hash in their name are cache-first; all others are
  * network-first, so that an update arrives. It caches the folder's page on install, then each file that is requested or
- * that the page reports as loaded, and all of `files` when the page sends "keep". It ignores other URLs.
+ * that the page reports as loaded, and all of `files` when the page sends "keep". It caches no other URL, but
+ * answers any page that it can't load with the site's offline page.
  *
  * An update installs only once it has all of `files`. Until then, the previous worker serves its own cache, and the
  * next attempt resumes the download.
@@ -39,6 +40,8 @@ const BACKGROUND_TIMEOUT_MS = 30000
 
 // Only a navigation tries the server again, so that a page waits once, not once per file.
 let isServerDown = false
+// A SiteSettings object. The build sets it on the last line, once all lessons are known.
+let site
 
 addEventListener('install', (event) => {
   skipWaiting()
@@ -51,12 +54,52 @@ addEventListener('message', (event) => {
   event.waitUntil(download.finally(() => ports[0]?.postMessage('kept')))
 })
 addEventListener('fetch', (event) => {
-  const { method, url, cache } = event.request
+  const { method, mode, url, cache } = event.request
   const key = keyOf(url)
   const isVersionCheck = key === siteScript && cache === 'no-store'
-  if (method === 'GET' && known.has(key) && !isVersionCheck)
+  if (method !== 'GET' || isVersionCheck)
+    return
+
+  if (mode === 'navigate' && site)
+    event.respondWith(openPage(event, key))
+  else if (known.has(key))
     event.respondWith(answer(event, key))
 })
+
+// Whatever the server answers passes through, such as a login prompt or a 404.
+async function openPage(event, key) {
+  try {
+    return known.has(key) ? await answer(event, key) : addFileName(key, await fetch(event.request))
+  }
+  catch {
+    return createOfflinePage(key)
+  }
+}
+
+// A browser's PDF viewer saves the file under this name.
+function addFileName(key, response) {
+  const [, fileName] = Object.entries(site.pdfNames).find(([file]) => urlOf(file) === key) ?? []
+  const isLoginPage = response.headers.get('content-type')?.startsWith('text/html')
+  if (!fileName || response.status !== 200 || isLoginPage)
+    return response
+
+  const named = new Response(response.body, response)
+  const encoded = encodeURIComponent(fileName).replace(/['()]/g, sign => '%' + sign.charCodeAt(0).toString(16))
+  named.headers.set('content-disposition', "inline; filename*=UTF-8''" + encoded)
+  return named
+}
+
+async function createOfflinePage(key) {
+  const { offlinePages } = site
+  const page = offlinePages.find(({ paths }) => paths.some(path => key.startsWith(urlOf(path))))
+    ?? offlinePages.find(({ language }) => language.split('-')[0] === navigator.language.split('-')[0])
+    ?? offlinePages[0]
+
+  const home = urlOf(site.home)
+  const isHomeSaved = await caches.match(keyOf(home))
+  const html = isHomeSaved ? page.html.replace('<a hidden>', () => '<a href="' + home + '">') : page.html
+  return new Response(html, { status: 503, headers: { 'content-type': 'text/html; charset=utf-8' } })
+}
 
 async function install() {
   const cache = await caches.open(name)

@@ -33,3 +33,8 @@ export function renderMetaTags({ title, description, author, image: picture, typ
     .flatMap(([kind, name, content]) => (content ? [`<meta ${kind}="${name}" content="${escapeHtml(content)}">`] : []))
     .join('\n')
 }
+
+/** Renders a link's `download` attribute, with its leading space. */
+export function renderDownload(fileName: string | undefined): string {
+  return fileName ? ` download="${escapeHtml(fileName)}"` : ''
+}

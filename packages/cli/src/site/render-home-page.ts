@@ -2,9 +2,9 @@ import type { MessageFormatter } from '#client/messages'
 import type { TableOfContents, Unit } from '#client/site'
 import { getMessages, resolveLanguage } from '#client/messages'
 import { renderIcon } from '#client/prerender'
-import { getExerciseLink, getLinks, TABS } from '#client/site'
+import { getDownloadName, getExerciseLink, getLinks, getPdfName, TABS } from '#client/site'
 import { editorFileName } from '#editor'
-import { escapeHtml, isRightToLeft, renderMetaTags } from './meta-tags.ts'
+import { escapeHtml, isRightToLeft, renderDownload, renderMetaTags } from './meta-tags.ts'
 import { renderSiteHeader } from './render-site-header.ts'
 import { EDITOR_FOLDER, LOGO_STYLES } from './site-paths.ts'
 
@@ -65,7 +65,8 @@ ${description ? `<p class="description">${escapeHtml(description)}</p>` : ''}
 ${author ? `<p class="author">${escapeHtml(author)}</p>` : ''}
 ${credit ? `<p class="credit">${escapeHtml(credit)}</p>` : ''}
 <div class="actions">${renderButton(`class="start" href="${escapeHtml(read ?? slides)}"`, t('start'), summary.join(', '))}
-${hasProgress ? progress : ''}</div>
+${hasProgress ? progress : ''}
+<p class="saved" hidden>${renderIcon('check')}<span></span></p></div>
 </div></div>`
 }
 
@@ -77,7 +78,8 @@ function renderUnit(unit: Unit, contents: TableOfContents, t: MessageFormatter):
     const link = links[tab]
     if (link === undefined || (tab === 'exercises' && exercises.length === 0)) return []
     const count = tab === 'exercises' ? ` <small>0/${exercises.length}</small>` : ''
-    return `<a class="${tab}" href="${escapeHtml(link)}">${renderIcon(tab)}${escapeHtml(t(tab))}${count}</a>`
+    const download = renderDownload(getDownloadName(contents, unit, link))
+    return `<a class="${tab}" href="${escapeHtml(link)}"${download}>${renderIcon(tab)}${escapeHtml(t(tab))}${count}</a>`
   })
   const tasks = exercises.map(
     ({ id, title }) =>
@@ -94,9 +96,10 @@ ${summary && `<p>${escapeHtml(summary)}</p>`}</div>
 function renderFooter({ contents, glossary, handout }: HomeSection, hasEditor: boolean, t: MessageFormatter): string {
   const { playground, language, units } = contents
   const worksheet = units.some(({ exercises }) => exercises.length > 0) ? `${playground}#sheet` : undefined
-  const links = Object.entries({ playground, glossary, handout, worksheet }).flatMap(([key, url]) =>
-    url ? [`<a href="${escapeHtml(url)}">${escapeHtml(t(key))}</a>`] : [],
-  )
+  const links = Object.entries({ playground, glossary, handout, worksheet }).flatMap(([key, url]) => {
+    const download = renderDownload(key === 'handout' ? getPdfName(contents.title, t(key)) : undefined)
+    return url ? [`<a href="${escapeHtml(url)}"${download}>${escapeHtml(t(key))}</a>`] : []
+  })
   if (hasEditor) {
     // Without a server, only the single-file editor works.
     const query = `?lang=${resolveLanguage(language)}`

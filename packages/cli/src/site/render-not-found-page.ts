@@ -31,11 +31,27 @@ const FIND_HOME_SCRIPT = `(async link => {
   }
 })(document.links[0])`
 
-/** Renders 404.html. It loads no file, because it can't know where they are. */
-export function renderNotFoundPage({ title, language, address, home, style, isDark }: NotFoundPageOptions): string {
+/** A link to the same URL wouldn't reload a page whose URL has a fragment. */
+const RETRY_SCRIPT = `ononline = document.querySelector('button').onclick = () => location.reload()`
+
+type ErrorPageOptions = Omit<NotFoundPageOptions, 'address' | 'home'>
+
+interface ErrorContent {
+  /** Its messages are under this key. */
+  kind: 'not-found' | 'offline'
+  /** HTML for the large sign in the panel, and for the links below the text. */
+  sign: string
+  actions: string
+  script: string
+}
+
+/** The page loads no file, because it can't know where they are, or can't reach them. */
+function renderErrorPage(options: ErrorPageOptions, { kind, sign, actions, script }: ErrorContent): string {
+  const { title, language, style, isDark } = options
   const t = getMessages('site', language)
-  const root = address ? new URL(address).pathname : '/'
-  const scripts = [COLOUR_SCHEME_SCRIPT, FIND_HOME_SCRIPT].map(hashScript).join(' ')
+  const heading = t(`${kind}.title`)
+  const scripts = [COLOUR_SCHEME_SCRIPT, script].map(hashScript).join(' ')
+
   return `<!DOCTYPE html>
 <html lang="${resolveLanguage(language)}"${isDark ? ' class="dark"' : ''}>
 <head>
@@ -43,20 +59,41 @@ export function renderNotFoundPage({ title, language, address, home, style, isDa
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src ${scripts}; connect-src 'self'; style-src 'unsafe-inline'; img-src data:">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="robots" content="noindex">
-<title>${escapeHtml(`${t('not-found.title')} · ${title}`)}</title>
+<title>${escapeHtml(`${heading} · ${title}`)}</title>
 <link rel="icon" href="data:,">
 <style>${style}</style>
 <script>${COLOUR_SCHEME_SCRIPT}</script>
 </head>
 <body>
-<header><p><bdi lang="${escapeHtml(language)}">${escapeHtml(title)}</bdi></p><p class="status">404</p></header>
+<header><p><bdi lang="${escapeHtml(language)}">${escapeHtml(title)}</bdi></p><p class="status">${sign}</p></header>
 <main>
-<h1>${escapeHtml(t('not-found.title'))}</h1>
-<p>${escapeHtml(t('not-found.text'))}</p>
-<a href="${escapeHtml(root + home)}" data-home="${home}">${escapeHtml(t('not-found.home'))}${renderIcon('arrow')}</a>
+<h1>${escapeHtml(heading)}</h1>
+<p>${escapeHtml(t(`${kind}.text`))}</p>
+${actions}
 </main>
-<script>${FIND_HOME_SCRIPT}</script>
+<script>${script}</script>
 </body>
 </html>
 `
+}
+
+function renderHomeLabel(language: string): string {
+  return escapeHtml(getMessages('site', language)('not-found.home')) + renderIcon('arrow')
+}
+
+/** Renders 404.html. */
+export function renderNotFoundPage(options: NotFoundPageOptions): string {
+  const { language, address, home } = options
+  const root = address ? new URL(address).pathname : '/'
+  const actions = `<a href="${escapeHtml(root + home)}" data-home="${home}">${renderHomeLabel(language)}</a>`
+
+  return renderErrorPage(options, { kind: 'not-found', sign: '404', actions, script: FIND_HOME_SCRIPT })
+}
+
+/** Renders what a service worker shows for a page that it hasn't saved. It reveals the link if it has the home page. */
+export function renderOfflinePage(options: ErrorPageOptions): string {
+  const retry = escapeHtml(getMessages('site', options.language)('offline.retry'))
+  const actions = `<a hidden>${renderHomeLabel(options.language)}</a>\n<button type="button">${retry}</button>`
+
+  return renderErrorPage(options, { kind: 'offline', sign: renderIcon('offline'), actions, script: RETRY_SCRIPT })
 }

@@ -6,8 +6,9 @@ import { parseSync } from '@slidev/parser'
 import { minifySync } from 'rolldown/utils'
 import { resolveProjectPath } from '#base/paths'
 import { getMessages } from '#client/messages'
+import { getPdfName } from '#client/site'
 import { runBootScript } from './boot-script.ts'
-import { renderMetaTags } from './meta-tags.ts'
+import { renderDownload, renderMetaTags } from './meta-tags.ts'
 import { prerender } from './prerender.ts'
 import { hashScript, renderSiteHeader } from './render-site-header.ts'
 import { replaceBlockedStorage } from './replace-blocked-storage.ts'
@@ -35,9 +36,14 @@ export interface FirstPageOptions {
   address?: string
 }
 
-function renderFallbackMessage(reason: 'no-scripts' | 'from-disk', { page, pdf }: FirstPageOptions): string {
+function renderFallbackMessage(
+  reason: 'no-scripts' | 'from-disk',
+  { page, pdf }: FirstPageOptions,
+  title: string,
+): string {
   const t = getMessages('first-page', page.language)
-  return `<p class="prerendered-words">${t(reason)}${pdf ? ` <a href="${pdf}">${t('read-pdf')}</a>` : ''}</p>`
+  const link = pdf ? ` <a href="${pdf}"${renderDownload(getPdfName(title))}>${t('read-pdf')}</a>` : ''
+  return `<p class="prerendered-words">${t(reason)}${link}</p>`
 }
 
 /** A browser prints only the current slide. The boot script writes out the link's full URL. */
@@ -54,17 +60,18 @@ function renderPrintHint({ page, pdf }: FirstPageOptions): string {
 export async function writeFirstPage(folder: string, slidesMd: string, options: FirstPageOptions): Promise<void> {
   const [cover] = parseSync(await readFile(slidesMd, 'utf8'), slidesMd).slides
   const { routeAlias, colorSchema = 'auto', info, author } = cover!.frontmatter
+  const title = cover!.title ?? ''
   const {
     element,
     style,
     files,
     screenshot: picture,
-  } = await prerender(folder, `<noscript>${renderFallbackMessage('no-scripts', options)}</noscript>`)
+  } = await prerender(folder, `<noscript>${renderFallbackMessage('no-scripts', options, title)}</noscript>`)
   await writeFile(join(folder, 'cover.png'), picture)
 
   const bootOptions = JSON.stringify({
     name: String(routeAlias ?? 1),
-    fromDisk: renderFallbackMessage('from-disk', options),
+    fromDisk: renderFallbackMessage('from-disk', options, title),
   } satisfies BootOptions)
   const { code: script } = minifySync(
     'before-slidev.js',

@@ -18,6 +18,7 @@ import { readSlides } from '../slidev/restore-deck.ts'
 import { listPageCodePoints, subsetFontFaces } from '../slidev/subset-fonts.ts'
 import { getCachedBuild } from '../vite/cached-build.ts'
 import { buildForProduction } from '../vite/production-build.ts'
+import { addWorkerSettings } from './add-worker-settings.ts'
 import { createTableOfContents, selectLessons } from './create-table-of-contents.ts'
 import { writeServiceWorker } from './generate-service-worker.ts'
 import { renderHomePage } from './render-home-page.ts'
@@ -175,13 +176,8 @@ export async function writeSharedFiles(
     hasEditor: hasEditor(site),
     isDark: colorSchema === 'dark',
   })
-  const notFoundPage = renderNotFoundPage({
-    ...languages[0]!,
-    address: site.address,
-    home: data.home,
-    style: await readPageStyles('not-found.css', look),
-    isDark: colorSchema === 'dark',
-  })
+  const errorLook = { style: await readPageStyles('not-found.css', look), isDark: colorSchema === 'dark' }
+  const notFoundPage = renderNotFoundPage({ ...languages[0]!, address: site.address, home: data.home, ...errorLook })
 
   await writeFile(join(out, NOT_FOUND_PAGE), notFoundPage)
   await writeFile(join(out, data.home || 'index.html'), page)
@@ -197,4 +193,5 @@ export async function writeSharedFiles(
   if (site.course) await writeRedirects(out, site, first.deck)
   await addTrailingSlashScripts(out, listPageFolders(site))
   await writeServiceWorkers(out, site, playgroundFiles)
+  await addWorkerSettings(out, site, errorLook)
 }

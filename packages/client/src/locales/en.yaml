@@ -256,21 +256,34 @@ scene:
     more-filtered: 'Not drawn: {count, plural, one {# more node, {rejected, plural, =0 {feasible} other {ruled out}}} other {# more nodes, {rejected, plural, =0 {none} other {#}} ruled out}}'
     other-nodes: the others
     advantage: '{plugin, select, NodeResourcesFit {a larger free share} NodeResourcesBalancedAllocation {better CPU–memory balance} PodTopologySpread {better spreading} TaintToleration {fewer taints to avoid} NodeAffinity {better node affinity} InterPodAffinity {better pod affinity} other {more {plugin} points}} than {rival}'
-    revisions: revisions
-    watch-cache: watch cache
     watch: watch {subject}
     revision-heading: revision
     by: by {name}
     api-server: API server
-    one: one
     for-pods: for pods
-    only-pods-of: only {node}’s pods
-    write: write
     watches: watches
     no-revision: no revision
     number: '{value, number}'
     kubelets: '{count, number} kubelets'
-    replicaset-controller: ReplicaSet controller
+    pipes:
+      what-if: What if?
+      question: “Anything new?”
+      answer: “No.”
+      scheduler: scheduler
+      revision: revision {number}
+      pod-created: '{pod} created'
+      pod-bound: '{pod}: {node}'
+      no-node: no node
+      # What each stage shows, for screen readers.
+      alt:
+        polling: What if there were no watch? The scheduler asks the API server “Anything new?” faster and faster, and the answer is always “No.”
+        opened: The scheduler asks once for all pods, and two kubelets each for their own node’s. Each request stays open like a pipe, as does the API server’s to etcd. All three watchers sleep.
+        created: The ReplicaSet controller creates pod {pod}. The API server writes it to etcd, as revision {revision}.
+        cached: etcd sends revision {revision} through its pipe to the API server, where pod {pod}’s card appears with no node.
+        added: Pod {pod} is revision {revision} in etcd, and its card has no node. An envelope travels from etcd through the API server to the scheduler, which gets {schedulerEvent} and wakes. The kubelets sleep.
+        bound: The scheduler writes {node} on pod {pod}’s card. The API server writes that to etcd, as revision {revision}.
+        matched: Revision {revision} travels from etcd to the API server, which sends two envelopes. The scheduler gets {schedulerEvent}, and {node}’s kubelet gets {kubeletEvent} and wakes. The other kubelet sleeps.
+        fan-out: The API server has {etcdWatches, number} watch for pods on etcd, and {kubelets, number} watches fan out from it to as many kubelets. Only {node}’s kubelet gets pod {pod}’s envelope.
     duration: '{minutes, plural, =0 {} other {# min }}{seconds} s'
     rules:
       api-server: API server

@@ -253,21 +253,33 @@ scene:
     more-filtered: '{count, plural, one {# autre nœud} other {# autres nœuds}} : {rejected, plural, =0 {aucun écarté} one {# écarté} other {# écartés}}'
     other-nodes: les autres
     advantage: '{plugin, select, NodeResourcesFit {part libre plus grande} NodeResourcesBalancedAllocation {meilleur équilibre CPU–mémoire} PodTopologySpread {meilleure répartition} TaintToleration {moins de taints gênants} NodeAffinity {meilleure affinité de nœud} InterPodAffinity {meilleure affinité entre pods} other {meilleur score {plugin}}} que sur {rival}'
-    revisions: révisions
-    watch-cache: watch cache
     watch: watch {subject}
     revision-heading: révision
     by: par {name}
     api-server: serveur d’API
-    one: un seul
     for-pods: des pods
-    only-pods-of: que les pods de {node}
-    write: écriture
     watches: watches
     no-revision: aucune révision
     number: '{value, number}'
     kubelets: '{count, number} kubelets'
-    replicaset-controller: contrôleur de ReplicaSet
+    pipes:
+      what-if: Imaginons…
+      question: « Du nouveau ? »
+      answer: « Non. »
+      scheduler: scheduler
+      revision: révision {number}
+      pod-created: '{pod} créé'
+      pod-bound: '{pod} : {node}'
+      no-node: sans nœud
+      alt:
+        polling: Et sans watch ? Le scheduler demande « Du nouveau ? » au serveur d’API, de plus en plus vite, et la réponse est toujours « Non. »
+        opened: Le scheduler demande une fois tous les pods, et deux kubelets ceux de leur nœud. Chaque requête reste ouverte comme un tuyau, tout comme celle du serveur d’API à etcd. Les trois clients dorment.
+        created: Le contrôleur de ReplicaSet crée le pod {pod}. Le serveur d’API l’écrit dans etcd, à la révision {revision}.
+        cached: etcd envoie la révision {revision} par son tuyau au serveur d’API, où la fiche du pod {pod} apparaît, sans nœud.
+        added: Le pod {pod} est la révision {revision} dans etcd, et sa fiche est sans nœud. Une enveloppe va d’etcd au serveur d’API, puis au scheduler, qui reçoit {schedulerEvent} et se réveille. Les kubelets dorment.
+        bound: Le scheduler écrit {node} sur la fiche du pod {pod}. Le serveur d’API l’écrit dans etcd, à la révision {revision}.
+        matched: La révision {revision} va d’etcd au serveur d’API, qui envoie deux enveloppes. Le scheduler reçoit {schedulerEvent}. Le kubelet de {node} reçoit {kubeletEvent} et se réveille. L’autre kubelet dort.
+        fan-out: Le serveur d’API a {etcdWatches, number} watch des pods sur etcd, et {kubelets, number} watches en partent vers autant de kubelets. Seul celui de {node} reçoit l’enveloppe du pod {pod}.
     duration: '{minutes, plural, =0 {} other {# min }}{seconds} s'
     rules:
       api-server: serveur d’API

@@ -5,6 +5,7 @@ import { getMessages } from '../locales/messages.ts'
 import { renderIcon } from './icons.ts'
 import { findExercise, findSection, formatUnitTitle, getLinks, TABS, translatePosition } from './links.ts'
 import { getPageInfo, getPageState, openResults, resolveSiteUrl } from './page-state.ts'
+import { getDownloadName } from './pdf-names.ts'
 import { COLOUR_SCHEME_KEY, getLanguageName, LANGUAGE_KEY, writePreference } from './preferences.ts'
 import { getPercentDone, isProgressSaved, readProgress } from './progress.ts'
 import { createSearchBox } from './search-box.ts'
@@ -76,6 +77,11 @@ aria-label="${escapeHtml(t('home-of', { title: contents.title }))}">${site.hasLo
 <div class="tools">${contents.hasProgress ? total : ''}${languages.join('')}${document.documentElement.dataset.scheme ? '' : scheme}</div>`
 }
 
+function setDownloadName(link: HTMLElement | null, name: string | undefined): void {
+  if (name) link?.setAttribute('download', name)
+  else link?.removeAttribute('download')
+}
+
 interface HeaderOptions {
   signal: AbortSignal
   /** Called instead of following the link, on the home page, which has all languages. */
@@ -105,9 +111,11 @@ export function createHeader(
   function update() {
     const progress = readProgress()
     const position = findPagePosition(contents)
-    const links = getLinks(contents, position ?? findLastPosition(contents) ?? { unit: contents.units[0]! }, progress)
+    const target = position ?? findLastPosition(contents) ?? { unit: contents.units[0]! }
+    const links = getLinks(contents, target, progress)
     if (view === 'exercises') links.exercises = `${contents.playground}#tasks`
     for (const tab of TABS) setLink(find(`nav .${tab}`), links[tab])
+    setDownloadName(find('nav .pdf'), getDownloadName(contents, target.unit, links.pdf))
     translations.forEach((other, index) => setLink(languageLinks[index], getTranslationUrl(site, contents, other)))
     const isInUnit = position && (contents.isCourse || (position.section && position.unit.title !== contents.title))
     find('.unit')?.replaceChildren(isInUnit ? formatUnitTitle(position.unit) : '')

@@ -7,6 +7,7 @@ const SHAPES = {
   search: '<circle cx="10.5" cy="10.5" r="6.5"/><path d="M15.5 15.5L20 20"/>',
   scheme: '<circle cx="12" cy="12" r="9.5"/><path d="M12 2.5a9.5 9.5 0 0 1 0 19z" fill="currentColor"/>',
   check: '<path d="M5 12.5l5 5 9-10"/>',
+  offline: '<path d="M7 19h10.5a4.5 4.5 0 0 0 .6-8.96A6.2 6.2 0 0 0 6.2 9.1 5 5 0 0 0 7 19zM3 3l18 19"/>',
   arrow: '<path d="M4 12h15M13 6l6 6-6 6"/>',
 }
 

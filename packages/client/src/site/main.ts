@@ -2,8 +2,8 @@
 import type { SiteData, TableOfContents } from './table-of-contents.ts'
 import style from './header.css?inline'
 import { createHeader, listTranslations } from './header.ts'
-import { getPlaygroundFolder, translateProgress } from './links.ts'
-import { syncOfflineCopies } from './offline-copies.ts'
+import { translateProgress } from './links.ts'
+import { explainOfflineDownloads, listOfflineFolders, syncOfflineCopies } from './offline-copies.ts'
 import { getPageInfo, HEADER_ID, OPEN_RESULTS_EVENT, resolveSiteUrl, subscribe, updatePageState } from './page-state.ts'
 import { chooseLanguage, COLOUR_SCHEME_KEY, readPreference } from './preferences.ts'
 import { importAliasProgress, updateProgress } from './progress.ts'
@@ -23,15 +23,6 @@ function chooseContents({ translations }: SiteData): TableOfContents {
   const candidates = own.length > 0 ? own : translations
   const language = chooseLanguage(candidates.map(({ language }) => language))
   return candidates.find(contents => contents.language === language)!
-}
-
-/** The home page, then the page's lesson in the page's language, and its exercises. */
-function listOfflineFolders(contents: TableOfContents): string[] {
-  const units = contents.units.filter(unit => unit.folder === getPageInfo().folder)
-  const folders = units.flatMap(({ folder, sections }) => (sections.length > 0 ? [folder, `${folder}read/`] : [folder]))
-  const hasExercises = units.some(({ exercises }) => exercises.length > 0)
-
-  return [...new Set(['', ...folders, ...(hasExercises ? [getPlaygroundFolder(contents)] : [])])].map(resolveSiteUrl)
 }
 
 /** Follows the system's setting and the other tabs. On the slides, Slidev does that. */
@@ -88,11 +79,13 @@ function mountHeader(host: HTMLElement, site: SiteData): void {
     }
     signal.addEventListener('abort', subscribe(update))
     document.addEventListener('DOMContentLoaded', update, { signal })
+    // Another tab may have completed the offline copy.
+    if (view === 'home') document.addEventListener('visibilitychange', update, { signal })
     addEventListener(OPEN_RESULTS_EVENT, () => showResultsDialog(shadow, contents), { signal })
     shadow.append(header.element)
     updatePageState({
       contents,
-      offlineFolders: listOfflineFolders(contents),
+      offlineFolders: listOfflineFolders(contents, getPageInfo().folder),
       listTranslations: () => listTranslations(site, contents),
     })
     return header.element
@@ -125,7 +118,11 @@ function start(site: SiteData): void {
   }
   if (window.top !== window) openExternalLinksInTabs()
   mountHeader(host, site)
-  syncOfflineCopies(site).catch(error => console.warn('The offline copies were not updated:', error))
+  explainOfflineDownloads()
+  syncOfflineCopies(site)
+    // The home page says whether the copy is complete.
+    .then(() => getPageInfo().view === 'home' && updatePageState({}))
+    .catch(error => console.warn('The offline copies were not updated:', error))
 }
 
 start(PODIUM_SITE)

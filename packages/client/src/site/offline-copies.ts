@@ -1,7 +1,7 @@
 /** Keeps what the service workers have cached in step with the site. Each folder has its own worker and cache. */
-import type { SiteData } from './table-of-contents.ts'
+import type { SiteData, TableOfContents } from './table-of-contents.ts'
 import { getPlaygroundFolder } from './links.ts'
-import { getPageInfo } from './page-state.ts'
+import { getPageInfo, resolveSiteUrl } from './page-state.ts'
 
 /** The entry that a worker adds to its cache once it has every file. It holds site.js, which has the site's version. */
 export const COMPLETE_MARKER = '.complete'
@@ -11,6 +11,40 @@ export const isVideoFile = (name: string): boolean => /\.(?:mp4|m4v|mov|webm|ogv
 
 export function isSavingData(): boolean {
   return (navigator as { connection?: { saveData?: boolean } }).connection?.saveData === true
+}
+
+/** Lists the URLs of the folders that a lesson needs offline: the home page, its views, and its exercises. */
+export function listOfflineFolders(contents: TableOfContents, lessonFolder: string | undefined): string[] {
+  const units = contents.units.filter(unit => unit.folder === lessonFolder)
+  const folders = units.flatMap(({ folder, sections }) => (sections.length > 0 ? [folder, `${folder}read/`] : [folder]))
+  const hasExercises = units.some(({ exercises }) => exercises.length > 0)
+
+  return [...new Set(['', ...folders, ...(hasExercises ? [getPlaygroundFolder(contents)] : [])])].map(resolveSiteUrl)
+}
+
+/** Counts a language's lessons, and those whose copy is complete. */
+export async function countSavedLessons(contents: TableOfContents): Promise<{ saved: number; count: number }> {
+  async function isSaved(lessonFolder: string) {
+    const markers = listOfflineFolders(contents, lessonFolder).map(folder => caches.match(folder + COMPLETE_MARKER))
+    return (await Promise.all(markers)).every(Boolean)
+  }
+
+  const lessonFolders = [...new Set(contents.units.map(({ folder }) => folder))]
+  // There are no caches without HTTPS, or where storage is blocked.
+  const states = await Promise.all(lessonFolders.map(isSaved)).catch(() => [])
+  return { saved: states.filter(Boolean).length, count: lessonFolders.length }
+}
+
+/** Offline, a download fails without a reason. As a navigation, it gets the service worker's offline page. */
+export function explainOfflineDownloads(): void {
+  addEventListener('click', event => {
+    const link = event.composedPath().find(target => target instanceof HTMLAnchorElement)
+    const isDownload = link?.download && link.href.startsWith(getPageInfo().root.href)
+    if (!isDownload || navigator.onLine || !navigator.serviceWorker?.controller) return
+
+    event.preventDefault()
+    location.assign(link.href)
+  })
 }
 
 /** Updates a folder's worker, and waits until it has cached the whole folder or has given up. */

@@ -2,6 +2,7 @@ import type { TableOfContents } from './table-of-contents.ts'
 import { getMessages } from '../locales/messages.ts'
 import { findLastPosition } from './header.ts'
 import { getLinks } from './links.ts'
+import { countSavedLessons } from './offline-copies.ts'
 import { openResults, resolveSiteUrl } from './page-state.ts'
 import { getPercentDone, readProgress } from './progress.ts'
 
@@ -9,6 +10,17 @@ function setStatus(element: Element | null, isDone: boolean, label: string | und
   if (!element) return
   element.classList.toggle('done', isDone)
   Object.assign(element, { role: label ? 'img' : null, ariaLabel: label ?? null })
+}
+
+async function showOfflineStatus(main: HTMLElement, contents: TableOfContents): Promise<void> {
+  const t = getMessages('site', contents.language)
+  const { saved, count } = await countSavedLessons(contents)
+
+  const status = main.querySelector('.saved')
+  status?.toggleAttribute('hidden', saved === 0)
+  status?.lastElementChild?.replaceChildren(
+    saved === count ? t('offline.saved') : t('offline.saved-lessons', { saved, count }),
+  )
 }
 
 /** Shows one language of the static home page (packages/cli/src/site/render-home-page.ts), and fills in the progress. */
@@ -22,6 +34,7 @@ export function updateHomePage(contents: TableOfContents): void {
   document.title = contents.title
   if (location.protocol === 'file:')
     for (const link of main.querySelectorAll('a')) link.href = resolveSiteUrl(link.dataset.file ?? link.href)
+  void showOfflineStatus(main, contents)
 
   const rows = main.querySelectorAll('.unit')
   // After a deployment, the browser may briefly have the page and the script of different builds.

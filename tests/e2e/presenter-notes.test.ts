@@ -1,0 +1,29 @@
+import type { Route } from 'playwright-chromium'
+import { expect, onTestFinished } from 'vitest'
+import { test } from './fixtures.ts'
+import { presentArticle } from './present-article.ts'
+
+const createSlide = (title: string) => `## ${title}\n\nOne sentence.\n\n<!-- note: Say ${title}. -->\n`
+const ARTICLE = `+++\ntitle = "Notes"\nlanguage = "en"\n+++\n\n${['Two', 'Three', 'Four'].map(createSlide).join('\n')}`
+
+test('loads the neighbours’ notes ahead, and never reports loading notes as missing', async ({ chromium }) => {
+  const talk = await presentArticle(ARTICLE)
+  const context = await chromium.newContext()
+  onTestFinished(() => context.close().then(talk.end))
+
+  const held: Route[] = []
+  const listRequested = () => new Set(held.map(route => route.request().url().split('/').at(-1)))
+  await context.route('**/__slidev/slides/*', route => void held.push(route))
+  const page = await context.newPage()
+  await page.goto(talk.address('presenter/3'))
+  const readNotes = async () => (await page.locator('.slidev-note').textContent({ timeout: 300_000 }))?.trim()
+
+  expect(await readNotes()).toBe('')
+  await expect.poll(listRequested).toEqual(new Set(['2.json', '3.json', '4.json']))
+  for (const route of held) await route.continue()
+  await expect.poll(readNotes).toContain('Say Three.')
+
+  // Later requests stay unanswered.
+  await page.keyboard.press('ArrowRight')
+  await expect.poll(readNotes).toContain('Say Four.')
+})

@@ -11,4 +11,5 @@ spec:
         - name: nginx
           image: nginx
           ports: [{ containerPort: 80 }]
-          resources: { requests: { cpu: "2", memory: 1Gi } }
+          resources:
+            requests: { cpu: "2", memory: 1Gi }

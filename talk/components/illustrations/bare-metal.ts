@@ -9,6 +9,7 @@ import {
   edge,
   getMessages,
   HIGHLIGHT,
+  measureText,
   moveParts,
   paper,
   red,
@@ -37,12 +38,20 @@ const PORTRAIT_LAYOUT: typeof LANDSCAPE_LAYOUT = { cloud: [0, 0], metal: [0, 364
 
 const SUPPORT = { y: 150, w: 131, h: 200, pitch: 137 }
 const LABEL_Y = SUPPORT.y + SUPPORT.h - 26
+const LABEL_SIZE = 24
+const LABEL_WIDTH = SUPPORT.w - 8
 /** How far a load falls into its gap. */
 const DROP = 118
 const cloud = getTintedPaint('cloud-controller-manager')
 
 const getSupportBox = (index: number): Box => ({ ...SUPPORT, x: 1 + index * SUPPORT.pitch })
 const getCentreX = (index: number) => getSupportBox(index).x + SUPPORT.w / 2
+
+/** The supports' names share one size, at which the longest fits. */
+function getLabelSize(t: MessageFormatter): number {
+  const widest = Math.max(...SUPPORTS.map(({ key }) => measureText(t(`supports.${key}`), LABEL_SIZE, 700)))
+  return Math.min(LABEL_SIZE, Math.floor((LABEL_SIZE * LABEL_WIDTH) / widest))
+}
 
 function drawLoad(index: number, t: MessageFormatter, isPending = false): Shape[] {
   const { pod } = SUPPORTS[index]!
@@ -59,7 +68,7 @@ function drawCloudSide(t: MessageFormatter): IllustrationPart {
     ...drawLoad(index, t),
     drawPanel(getSupportBox(index), cloud),
     drawIcon(icon, [getCentreX(index), SUPPORT.y + 78], 76, cloud.text),
-    ...drawBold(getCentreX(index), LABEL_Y, t(`supports.${key}`), 24, cloud.text),
+    ...drawBold(getCentreX(index), LABEL_Y, t(`supports.${key}`), getLabelSize(t), cloud.text),
   ])
   return createPart('cloud', [createText(0, 24, t('cloud'), { size: 30, weight: 720, fill: cloud.text }), ...columns])
 }
@@ -69,7 +78,7 @@ function drawLiftedColumn(index: number, t: MessageFormatter): IllustrationPart[
   const support = [
     drawPanel(getSupportBox(index), HIGHLIGHT),
     drawIcon('lifter', [x, SUPPORT.y + 62], 124, HIGHLIGHT.text),
-    drawBold(x, LABEL_Y, t(`supports.${SUPPORTS[index]!.key}`), 24, HIGHLIGHT.text),
+    drawBold(x, LABEL_Y, t(`supports.${SUPPORTS[index]!.key}`), getLabelSize(t), HIGHLIGHT.text),
   ]
   return [
     createPart(`support-${index}`, support, { comes: 'up' }),
@@ -83,7 +92,7 @@ function drawGap(index: number, t: MessageFormatter): IllustrationPart[] {
   const gap = [
     createRect(x, y, w, h, { r: 0, fill: FAILED_PAINT.fill }),
     drawMachine(x, y, w, h, { lost: true, width: 2.5 }),
-    drawBold(centre, LABEL_Y - 10, t(`gaps.${SUPPORTS[index]!.key}`), 23, red),
+    drawBold(centre, LABEL_Y - 10, t(`gaps.${SUPPORTS[index]!.key}`), Math.min(23, getLabelSize(t)), red),
   ]
   const verdict = [
     drawBold(centre, y - 42, 'Pending', 27, red),

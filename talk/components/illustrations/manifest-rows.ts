@@ -26,6 +26,7 @@ const RE_CONTEXT_KEY = /^(?:kind|selector):/
 const RE_COMMENT = /(?:^|\s)#.*/
 const RE_FOLDED_KEY = /^(?:metadata|ports):/
 const RE_INLINE_RESOURCES = /^resources: \{(.+)\}$/
+const RE_INLINE_AMOUNTS = /^(?:requests|limits): \{/
 
 export const stripDash = (text: string): string => text.replace(/^- /, '')
 
@@ -56,12 +57,20 @@ function foldBlocks(rows: readonly ManifestRow[]): ManifestRow[] {
   })
 }
 
+function wrapAtCommas(row: ManifestRow): ManifestRow[] {
+  if (row.text.length <= MAX_RESOURCES_LENGTH) return [row]
+
+  const [first = '', ...others] = row.text.split(/(?<=,) /)
+  return [{ ...row, text: first }, ...others.map(text => ({ indent: row.indent + 2, text, label: row.label && '' }))]
+}
+
 function wrapResources(row: ManifestRow): ManifestRow[] {
+  if (RE_INLINE_AMOUNTS.test(row.text)) return wrapAtCommas(row)
+
   const value = RE_INLINE_RESOURCES.exec(row.text)?.[1]?.trim()
   if (!value) return [row]
 
-  const lines = value.length > MAX_RESOURCES_LENGTH ? value.split(/(?<=,) /) : [value]
-  const continued = lines.map((text, index) => ({ indent: row.indent + (index ? 4 : 2), text, label: row.label && '' }))
+  const continued = wrapAtCommas({ indent: row.indent + 2, text: value, label: row.label && '' })
   return [{ ...row, text: 'resources:' }, ...continued]
 }
 

@@ -1,4 +1,4 @@
-/** What a clone hid in 0.13.0 stays hidden, although sections have moved and one has a new subsection. */
+/** What a clone hid in an earlier release stays hidden, although Podium has moved, split and reworded sections. */
 import { parseSync } from '@slidev/parser'
 import { describe, expect, it } from 'vitest'
 import { projectRoot } from '#base/paths'
@@ -34,9 +34,10 @@ describe('in the article', () => {
   }
 
   /** `previous` is the article that the committed deck was generated from. */
-  function check(source: string, previous: string, sections?: string[]): void {
+  function check(source: string, previous: string, sections?: string[], pictureRevision?: number): void {
     const saved = compileArticle(previous)
-    const base = readMergeBase(addPartChecksums({ text: saved.deck.text, hidden: saved.hidden, sections }))
+    const base = readMergeBase(addPartChecksums({ text: saved.deck.text, hidden: saved.hidden, sections }))!
+    base.pictureRevision = pictureRevision ?? base.pictureRevision
     const { deck, hidden } = compileArticle(source)
     assertStillHidden({ article: 'a.md', path: 'a.md', source, sourceWarnings: [] }, deck, hidden, base)
   }
@@ -81,6 +82,24 @@ describe('in the article', () => {
 
     expect(() => check(UPGRADED, previous)).toThrow('then-and-now publishes text that you hid')
     expect(() => check(UPGRADED.replace(INTRO, `${hideParagraph(INTRO)}Ours.\n\n`), previous)).not.toThrow()
+  })
+
+  it.each([
+    [
+      'a paragraph',
+      (text: string) => text.replace(/^The choice .*\n/m, '<!-- slide: hide start -->\n$&<!-- slide: hide end -->\n'),
+    ],
+    ['a section', (text: string) => text.replace('{#first-visit}\n', '$&\n<!-- slide: hide -->\n')],
+  ])('recognizes %s that was hidden in 0.14.0, and is reworded', (_, hide) => {
+    const write = (title: string, text: string) =>
+      `${UPGRADED}## ${title} {#first-visit}\n\n${text}\n\nDespite its name, kube-proxy doesn’t forward packets itself.\n`
+    const previous = hide(write('Kernel rules', 'The choice is random, so the pods’ shares are uneven.'))
+    const reworded = write('A wheel', 'The choice is random. Visitors come in through a NodePort.')
+
+    expect(() => check(reworded, previous, hashSections(previous), 0)).toThrow(
+      'first-visit publishes text that you hid',
+    )
+    expect(() => check(hide(reworded), previous, hashSections(previous), 0)).not.toThrow()
   })
 
   it('lets the user publish a section later', () => {

@@ -221,6 +221,8 @@ export interface MigrationExtension {
   redrawsInPlace?: readonly (readonly string[])[]
   /** Lists the checksums that a deck of 0.13.0 has for a moved section's paragraphs, if they were hidden. */
   listParagraphChecksums?: (sectionId: string) => string[]
+  /** The same, for a deck of 0.14.0 and the paragraphs that were reworded in their place. */
+  listRewordedChecksums?: (sectionId: string) => string[]
   /** A slide that has taken over a part of another's text, and so is hidden with it. */
   splitSlide?: { id: string; parentId: string; uneditedChecksums: string[] }
 }

@@ -1,6 +1,7 @@
 /**
  * Git sees a moved section as a deletion and an addition. A marker in it conflicts in the old place, while the copy
- * without the marker merges cleanly, so keeping either side would publish the hidden text.
+ * without the marker merges cleanly, so keeping either side would publish the hidden text. A marker also conflicts with
+ * a reworded paragraph or heading, where keeping Podium's side loses it.
  */
 import type { Deck } from '#compiler'
 import type { DeckSources } from '../deck/load-deck-sources.ts'
@@ -13,6 +14,7 @@ import { hashHeading, hashSections } from '../deck/merge/hash-sections.ts'
 import { hashHiddenWords } from '../deck/merge/hidden-text.ts'
 import { listSections } from '../deck/merge/list-sections.ts'
 import { getSlideId } from '../deck/merge/merge-base.ts'
+import { PICTURE_REVISION } from './follow-redraws.ts'
 import { isSplitParagraph } from './hide-split-slide.ts'
 
 interface Leak {
@@ -56,7 +58,7 @@ function findPublicCopies(sections: Section[]): Leak[] {
 }
 
 /** Only a deck from before the split predates the moves. Those of 0.13.0 and earlier don't list their sections. */
-function isFirstRunAfterUpgrade({ sections = [] }: MergeBase, source: string): boolean {
+function predatesMoves({ sections = [] }: MergeBase, source: string): boolean {
   const splitHeading = `${hashHeading(`{#${migrations.splitSlide?.id}}`)}:`
   const hasSplit = (entries: string[]) => entries.some(entry => entry.startsWith(splitHeading))
   return sections.length === 0 || (hasSplit(hashSections(source)) && !hasSplit(sections))
@@ -82,7 +84,10 @@ function findLostMarkers(sections: Section[], deck: Deck, hidden: HiddenText[], 
 
   return sections.flatMap(({ id, publicLines, hiddenLines }) => {
     // A paragraph that Podium has reworded matches no line.
-    const formerlyHidden = migrations.listParagraphChecksums?.(id).filter(checksum => base.hidden.has(checksum)) ?? []
+    const checksums = [migrations.listParagraphChecksums, migrations.listRewordedChecksums].flatMap(
+      list => list?.(id) ?? [],
+    )
+    const formerlyHidden = checksums.filter(checksum => base.hidden.has(checksum))
     const found = formerlyHidden.length > hiddenLines.length ? publicLines[0] : publicLines.find(wasHidden)
 
     const message = `${id} publishes text that you hid before the upgrade. Hide it again. ${HOW_TO_PUBLISH}`
@@ -108,13 +113,18 @@ function findNewIllustration(sections: Section[], base: MergeBase): Leak[] {
  * @param deck its slides
  * @param hidden its hidden text
  * @param base the checksums in its committed deck
- * @throws {ArticleError} if the article publishes text that was hidden before its section moved
+ * @throws {ArticleError} if the article publishes text that was hidden before an upgrade moved or reworded it
  */
 export function assertStillHidden(sources: DeckSources, deck: Deck, hidden: HiddenText[], base?: MergeBase): void {
   const sections = listSections(sources.source, sources.path)
   const leaks = findPublicCopies(sections).slice(0, 1)
-  if (leaks.length === 0 && base && isFirstRunAfterUpgrade(base, sources.source))
-    leaks.push(...findLostMarkers(sections, deck, hidden, base), ...findNewIllustration(sections, base))
+  if (leaks.length === 0 && base) {
+    const isBeforeMoves = predatesMoves(base, sources.source)
+    // The text was reworded together with the pictures.
+    const isBeforeRewording = base.pictureRevision < PICTURE_REVISION
+    if (isBeforeMoves || isBeforeRewording) leaks.push(...findLostMarkers(sections, deck, hidden, base))
+    if (isBeforeMoves) leaks.push(...findNewIllustration(sections, base))
+  }
 
   const [first, ...others] = leaks.map(
     ({ line, message }) => new ArticleError(sources.article, line, message, 'not-hidden'),

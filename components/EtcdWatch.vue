@@ -19,7 +19,7 @@ import Scene from './Scene.vue'
  *
  * @see {@link file://./../packages/components/src/watch/input/watch-props.ts} the props
  * @see {@link file://./../packages/components/src/watch/etcd-watch.ts} the script
- * @see {@link file://./../packages/components/src/watch/picture/streams.ts} the example's chart
+ * @see {@link file://./../packages/components/src/watch/picture/index.ts} the example's chart
  * @see {@link file://./../packages/components/src/watch/panels/index.ts} the panels
  */
 const props = defineProps({ ...WATCH_PROPS, ...PLAYBACK_PROPS })

@@ -35,13 +35,13 @@ en:
     joins: Will etcd have to send the whole list?
     served: 'No: one number proves that the cache is up to date.'
   etcd-watch:
-    opened: 'Nobody polls: the scheduler sent this request when it started.'
-    heard: That revision is the resourceVersion that you see in YAML.
+    polling: If every component did this, the API server would drown.
+    opened: Each component sent its request once, when it started.
     created: etcd has one counter, and only the API server writes to it.
     cached: The revision is the resourceVersion that you see in YAML.
-    added: Each gate is a field selector, which the API server applies.
+    added: The kubelets sleep on, because the pod has no node yet.
     bound: 'The scheduler never calls the kubelet: it only writes.'
-    matched: The others get MODIFIED, but to this kubelet the pod is new.
+    matched: The scheduler gets MODIFIED, but to this kubelet the pod is new.
     fan-out: The API server fans out from memory, to one kubelet only.
   watch-breaks:
     tape: There is one revision counter for the whole cluster.
@@ -172,13 +172,13 @@ fr:
     joins: etcd va-t-il devoir envoyer toute la liste ?
     served: 'Non : un numéro suffit à prouver que le cache est à jour.'
   etcd-watch:
-    opened: Le scheduler a envoyé cette requête une fois, à son démarrage.
-    heard: Cette révision, c’est la resourceVersion que montre le YAML.
+    polling: Si chaque composant faisait cela, le serveur d’API serait submergé.
+    opened: Chaque composant a envoyé sa requête une fois, à son démarrage.
     created: etcd a un seul compteur, et seul le serveur d’API y écrit.
     cached: La révision, c’est la resourceVersion que montre le YAML.
-    added: Chaque barrière est un sélecteur, appliqué par le serveur d’API.
+    added: Les kubelets dorment, car le pod n’a pas encore de nœud.
     bound: 'Le scheduler n’appelle jamais le kubelet : il écrit, c’est tout.'
-    matched: Les autres reçoivent MODIFIED. Ce kubelet, lui, découvre le pod.
+    matched: Le scheduler reçoit MODIFIED. Ce kubelet, lui, découvre le pod.
     fan-out: Le serveur d’API diffuse depuis sa mémoire, à un seul kubelet.
   watch-breaks:
     tape: Il n’y a qu’un compteur de révisions pour tout le cluster.

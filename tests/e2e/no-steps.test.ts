@@ -65,7 +65,7 @@ const KEY_TEXTS = {
   'Diagram': 'The cache asks the database.',
   'Chosen drawing': 'Stale',
   'Drawing': 'Fresh',
-  'Watch': 'so that kubelet hears too',
+  'Watch': 'and the other sleeps on',
   'Scheduler': 'writes one field',
   'Loop': 'reconciliation',
   'Review': 'Go back',

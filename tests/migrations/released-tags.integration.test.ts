@@ -43,7 +43,7 @@ const sceneTagsByRelease = readFixtures('0.*/scene-tags.yaml').map((text): { tag
 const sceneSteps: Record<string, string> = JSON.parse(readText(FIXTURES, 'scene-steps.json'))['8beba6ae']
 
 /** Without a user's captions, the talk's watch opens with other topics. */
-const replaceWatchOpening = (steps: string) => steps.replace(/^created cached /, 'opened heard ')
+const replaceWatchOpening = (steps: string) => steps.replace(/^created cached /, 'polling opened ')
 
 /** Each tag's attributes. Bound ones are JSON. */
 function listTags(component: string): Record<string, any>[] {

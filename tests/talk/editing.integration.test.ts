@@ -49,7 +49,7 @@ it('shows each of the six edits on its slide', { timeout: 600_000 }, async () =>
 
   edit(ARTICLE, 'etcd: where is B stored?', 'Where does B live?')
   edit(ARTICLE, CAPTION, 'One object, one key.')
-  edit('talk/locales/en.yaml', 'A watch is one request whose', 'A watch is a single call whose')
+  edit('talk/locales/en.yaml', 'Instead, each asks once', 'Instead, each makes a single call')
   edit('talk/diagrams/traffic-paths.en.mmd', '[you<br/>', '[your CI<br/>')
   edit('talk/diagrams/traffic-paths.en.mmd', 'visit@--> rules', 'visit@--> rules\n  dns(CoreDNS) --> kube-apiserver')
   edit('snippets/nodes.yaml', 'name: node-4, cpu: 4, memory: 16Gi', 'name: big-1, cpu: 16, memory: 64Gi')
@@ -70,7 +70,7 @@ it('shows each of the six edits on its slide', { timeout: 600_000 }, async () =>
     'nginx:1.27',
     'Where does B live?',
     'One object, one key.',
-    'A watch is a single call',
+    'each makes a single call',
     'your CI',
     'CoreDNS',
     'allocatable: 16',

@@ -42,8 +42,8 @@ it('leaves slides.md as it is, whatever the compilation fails on', { timeout: 60
   write(
     'talk/locales/en.yaml',
     readText(clone, 'talk/locales/en.yaml').replace(
-      'scheduler binds {pod} to {node}. That',
-      'scheduler binds {pdo}. That',
+      'scheduler writes {node} on {pod}’s card',
+      'scheduler writes {node} on {pdo}’s card',
     ),
   )
   expectFailure(['deck'], 'scenes.etcd-watch.captions.bound is not a valid ICU message')

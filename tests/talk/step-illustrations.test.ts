@@ -147,7 +147,7 @@ it('checks: validation, defaults and resource version match the API server', () 
   // The next slide continues from this number.
   for (const language of ['en', 'fr'] as const)
     expect(JSON.stringify(illustrations.FiveChecks!(language).at(-1)!.parts)).toContain(`vision ${checks.number}"`)
-  expect((playScene(watch)[1]!.chart as WatchChart).revisions.at(-1)!.number).toBe(checks.number)
+  expect((playScene(watch)[2]!.chart as WatchChart).revisions.at(-1)!.number).toBe(checks.number)
 })
 
 it('addresses: B’s IP and the ClusterIP match the simulator', () => {

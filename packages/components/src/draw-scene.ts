@@ -5,12 +5,12 @@ import type { StepDrawing } from '#scenes/shapes'
 import { BASE_RENDERERS, drawFrames, drawPortraitFrames } from '#scenes/draw'
 import { SCHEDULING_RENDERER } from './scheduler/picture/index.ts'
 import { describeWatchPanels, drawWatchPanels, selectWatchPages } from './watch/panels/index.ts'
-import { drawWatchStreams } from './watch/picture/streams.ts'
+import { WATCH_RENDERER } from './watch/picture/index.ts'
 
 export const CHART_RENDERERS: ChartRenderers = {
   ...BASE_RENDERERS,
   'scheduling': SCHEDULING_RENDERER,
-  'watch': { draw: (canvas, _, { frames }) => drawWatchStreams(canvas, frames) },
+  'watch': WATCH_RENDERER,
   'watch-panels': {
     draw: (canvas, chart, { frames }) => drawWatchPanels(canvas, chart, frames),
     describe: (chart, { translate }) => describeWatchPanels(chart, translate),

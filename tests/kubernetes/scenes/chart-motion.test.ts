@@ -77,13 +77,13 @@ it.each([nodeSilent, nodeLost])('$name shows its cluster from the first frame', 
   expect(still.filter(({ tweens }) => tweens.length > 0).map(({ part }) => part.id)).toEqual([])
 })
 
-it('forks the watch cache’s arrow to the receivers only', () => {
+it('fills only the pipes that carry an event', () => {
   const receivers = drawInEnglish(playScene(etcdWatch)).map(({ parts }) =>
-    parts.filter(({ id }) => id.startsWith('branch/')).map(({ id }) => id.split('/')[1]),
+    parts.filter(({ id }) => id.startsWith('flow/')).map(({ id }) => id.split('/')[1]),
   )
 
-  const both = ['replicaset-controller', 'kube-scheduler']
-  expect(receivers).toEqual([[], ['kube-scheduler'], both, [], [...both, 'node-2'], ['node-2']])
+  const toScheduler = ['etcd', 'kube-scheduler']
+  expect(receivers).toEqual([[], [], toScheduler, [], [...toScheduler, 'node-2'], ['etcd']])
 })
 
 it('counts each simulated visitor beside the pod that answered, with one spin each', () => {

@@ -38,7 +38,7 @@ export default defineScene<EtcdWatchInput>({
   name: 'etcd-watch',
   example: null,
   read: readInput,
-  printedSteps: ['opened', 'heard', 'created', 'cached', 'added', 'bound', 'matched', 'fan-out', 'delivered'],
+  printedSteps: ['polling', 'opened', 'created', 'cached', 'added', 'bound', 'matched', 'fan-out', 'delivered'],
 
   async prepare(input) {
     if (!input || input === 'captioned-example') return input

@@ -46,22 +46,21 @@ export interface PodWatcher {
   event?: PodEvent
 }
 
-/**
- * A pod's changes on their way from a writer through etcd and the watch cache to the watchers. Ids: the watchers',
- * `api` and `etcd`.
- */
+/** A pod's changes on their way from a writer through etcd to the watchers. Ids: the watchers', `api` and `etcd`. */
 export interface WatchChart {
   type: 'watch'
+  stage: 'polling' | 'opened' | 'created' | 'cached' | 'added' | 'bound' | 'matched' | 'fan-out'
+  /**
+   * How far the last revision travels in this step: to etcd, back to the API server, and on to the watchers. A hop
+   * without a message is played, but isn't in the picture at rest.
+   */
+  hops: readonly ('write' | 'report' | 'delivery')[]
   pod: string
-  /** The last revisions, oldest first. Those that changed the pod have its node. */
-  revisions: readonly { number: number; node?: Text }[]
-  /** The pod's events in the watch cache. */
-  cache: readonly PodEvent[]
+  /** The pod's revisions, oldest first. The one that binds it has its node. */
+  revisions: readonly { number: number; node?: string }[]
   watchers: readonly PodWatcher[]
   /** Replaces the watchers: this many kubelets watch pods, and the API server has `etcdWatches` on etcd for them. */
   fanOut?: { kubelets: number; etcdWatches: number }
-  /** Shows only this watcher, with its HTTP request and response. */
-  closeUp?: { watcher: string; request: string; status: string; speech: Text; remark: Text }
 }
 
 /** The resource that a node is drawn with: the one that it is short of, if any. */

@@ -4,7 +4,7 @@ import type { Box, Motion, Shape } from '#scenes/shapes'
 import type { Panel, PanelLayout, Row } from './layout.ts'
 import { createBox, createLabel, fillBox, HIGHLIGHT, measureLabel } from '#scenes/charts'
 import { apiServerFill, createPath, getColour, ink, paper, red, soft } from '#scenes/shapes'
-import { drawFittedText, MIN_SIZE } from '../picture/text.ts'
+import { drawFittedText, MIN_SIZE } from './text.ts'
 import { drawWindow, getBaseline } from './draw-window.ts'
 import { PANEL_PADDING, TITLE_HEIGHT } from './sizes.ts'
 import {

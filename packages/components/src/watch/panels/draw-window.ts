@@ -2,7 +2,7 @@ import type { Writer } from '#scenes/frames'
 import type { Box, RectStyle, Shape } from '#scenes/shapes'
 import { fillBox } from '#scenes/charts'
 import { createPath, getColour } from '#scenes/shapes'
-import { MIN_SIZE } from '../picture/text.ts'
+import { MIN_SIZE } from './text.ts'
 
 const RADIUS = 8
 /** From the middle of a line, in em. */

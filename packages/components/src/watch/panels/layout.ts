@@ -6,7 +6,7 @@ import type { TableLayout } from './table-layout.ts'
 import { sum } from '#compiler/sum'
 import { createBox } from '#scenes/charts'
 import { VIEW_SIZE } from '#scenes/size'
-import { countLines as countTextLines } from '../picture/text.ts'
+import { countLines as countTextLines } from './text.ts'
 import { isRequiredCard, measureCardsHeight, measureCardWidth } from './draw-etcd.ts'
 import {
   BANNER_HEIGHT,

@@ -1,6 +1,6 @@
 /** The heights of the watch's panels, in px. The script needs them to know how many rows a step has room for. */
 import { VIEW_SIZE } from '#scenes/size'
-import { countLines, LINE_HEIGHT } from '../picture/text.ts'
+import { countLines, LINE_HEIGHT } from './text.ts'
 
 export const MARGIN = 1
 export const GAP = 4

@@ -3,7 +3,7 @@ import type { LabelStyle } from '#scenes/charts'
 import type { Panel, Row } from './layout.ts'
 import { sum } from '#compiler/sum'
 import { measureLabel } from '#scenes/charts'
-import { countLines, MIN_SIZE } from '../picture/text.ts'
+import { countLines, MIN_SIZE } from './text.ts'
 
 export interface TableLayout {
   width: number

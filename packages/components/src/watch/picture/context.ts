@@ -1,14 +1,13 @@
 import type { ChartCanvas } from '#scenes/charts'
+import type { Localized } from '#scenes/draw'
+import type { WatchChart } from '#scenes/frames'
 import type { WatchLayout } from './layout.ts'
-import type { WatchTimes } from './motion.ts'
-import type { WatchStep } from './read-chart.ts'
+import type { WatchTimes } from './timing.ts'
 
 /** What each part of the watch chart is drawn from. */
 export interface WatchContext {
   canvas: ChartCanvas
-  step: WatchStep
+  chart: Localized<WatchChart>
   layout: WatchLayout
   times: WatchTimes
-  /** The previous step showed only one of the watchers. */
-  followsCloseUp: boolean
 }

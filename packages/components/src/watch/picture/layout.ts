@@ -1,114 +1,110 @@
-import type { ChartCanvas } from '#scenes/charts'
-/** Lays out etcd, the API server and a row for each watcher, in px. On a phone, the rows are below the API server. */
+/** Where the parts of the watch chart are, in px. On a phone, the watchers are below the API server and etcd. */
+import type { Point } from '#base/geometry'
 import type { Box } from '#scenes/shapes'
-import type { WatchStep } from './read-chart.ts'
 import { createBox } from '#scenes/charts'
-import { VIEW_SIZE } from '#scenes/size'
-import { CONNECTOR_WIDTH, MARGIN } from './columns.ts'
-import { TOKEN } from './tokens.ts'
 
-/** `token` is where an event comes to rest in the stream, and `request` is the arrow that replaces the selector. */
-export type WatcherRow = Record<'watcher' | 'selector' | 'request' | 'stream' | 'token', Box>
+/** A horizontal stretch, in the direction in which its messages travel. */
+export interface Lane {
+  from: number
+  to: number
+  y: number
+}
 
 export interface WatchLayout {
   etcd: Box
-  apiServer: Box
-  cache: Box
-  etcdStream: Box
-  /** Around the rows. */
-  area: Box
-  rows: WatcherRow[]
+  /** One for each of the pod's revisions. */
+  revisions: readonly Box[]
+  etcdPipe: Lane
+  board: Box
+  /** On a phone, the board reaches down to the pipes. */
+  spine?: Box
+  card: Box
+  /** One for each watcher. */
+  pipes: readonly Lane[]
+  /** The x coordinate at which an envelope waits to enter its pipe. */
+  entrance: number
+  /** The controller that creates the pod. */
+  creator: Box
+  /** From each writer to the API server. */
+  createRoute: readonly Point[]
+  bindRoute: readonly Point[]
+  /** From the API server to etcd. */
+  storeLane: Lane
+  /** The scheduler while it polls. */
+  poller: Box
+  /** The middle of the "what if?" label. */
+  whatIf: Point
+  /** An answer's x coordinate, and how far it is below its question's arrow. */
+  answer: { x: number; drop: number }
+  kubeletGrid: Box
 }
 
-export const SELECTOR_PADDING = { x: 5, y: 0 }
+const WATCHER = { w: 179, h: 60 }
 
-const GAP = 4
-const PADDING = 6
-
-const ETCD_WIDTH = 148
-const API_SERVER = { x: 252, w: 188, portraitWidth: 177 }
-const PORTRAIT = { columnHeight: 192, marginTop: 24 }
-const CACHE = { left: 24, w: 112, h: 60 }
-/** etcd ends this much higher, so that the cache is between the last two streams. */
-const ETCD_CLEARANCE = 40
-const ETCD_STREAM = { h: 40, marginBottom: 14 }
-
-const CLIENT_WIDTH = 168
-const ROW = { height: 84, gap: 9, streamInset: 12, requestHeight: 34 }
-
-export function insetBox({ x, y, w, h }: Box, padding: { x: number; y: number }): Box {
-  return createBox(x + padding.x, y + padding.y, w - 2 * padding.x, h - 2 * padding.y)
+export const LANDSCAPE: WatchLayout = {
+  etcd: createBox(1, 104, 146, 202),
+  revisions: [createBox(9, 162, 130, 64), createBox(9, 234, 130, 64)],
+  etcdPipe: { from: 147, to: 253, y: 194 },
+  board: createBox(255, 36, 192, 328),
+  card: createBox(275, 112, 152, 172),
+  pipes: [72, 194, 316].map(y => ({ from: 449, to: 688, y })),
+  entrance: 409,
+  creator: createBox(1, 32, 208, 60),
+  createRoute: [
+    [209, 62],
+    [253, 62],
+  ],
+  bindRoute: [
+    [778, 102],
+    [778, 126],
+    [430, 126],
+  ],
+  storeLane: { from: 273, to: 141, y: 266 },
+  poller: createBox(688, 36, WATCHER.w, 328),
+  whatIf: [778, 14],
+  answer: { x: 351, drop: 0 },
+  kubeletGrid: createBox(688, 66, WATCHER.w, 212),
 }
 
-export const getBottom = ({ y, h }: Box): number => y + h
-export const getMiddleY = ({ y, h }: Box): number => y + h / 2
-
-function layOutColumns({ isPortrait }: ChartCanvas): Pick<WatchLayout, 'etcd' | 'apiServer'> {
-  const height = isPortrait ? PORTRAIT.columnHeight : VIEW_SIZE.height - 2 * MARGIN
-
-  return {
-    etcd: createBox(MARGIN, MARGIN, ETCD_WIDTH, isPortrait ? height : height - ETCD_CLEARANCE),
-    apiServer: createBox(API_SERVER.x, MARGIN, isPortrait ? API_SERVER.portraitWidth : API_SERVER.w, height),
-  }
+export const PORTRAIT: WatchLayout = {
+  etcd: createBox(302, 66, 127, 172),
+  revisions: [createBox(307, 112, 117, 58), createBox(307, 175, 117, 58)],
+  etcdPipe: { from: 302, to: 196, y: 141 },
+  board: createBox(2, 36, 192, 200),
+  spine: createBox(2, 220, 22, 362),
+  card: createBox(22, 62, 152, 158),
+  pipes: [318, 426, 534].map(y => ({ from: 26, to: 250, y })),
+  entrance: 44,
+  creator: createBox(221, 2, 208, 58),
+  createRoute: [
+    [221, 48],
+    [196, 48],
+  ],
+  bindRoute: [
+    [320, 288],
+    [320, 254],
+    [98, 254],
+    [98, 223],
+  ],
+  storeLane: { from: 176, to: 305, y: 204 },
+  poller: createBox(250, 274, WATCHER.w, 308),
+  whatIf: [340, 258],
+  answer: { x: 76, drop: 24 },
+  kubeletGrid: createBox(250, 308, WATCHER.w, 188),
 }
 
-function layOutRow(cell: Box): WatcherRow {
-  const height = Math.min(cell.h, ROW.height)
-  const top = cell.y + (cell.h - height) / 2
-  const streamWidth = cell.w - CLIENT_WIDTH
-
-  const token = createBox(cell.x + streamWidth - PADDING - TOKEN.w, top + height - TOKEN.h, TOKEN.w, TOKEN.h)
-  const stream = insetBox({ ...token, x: cell.x, w: streamWidth }, { x: 0, y: ROW.streamInset })
-  const selectorHeight = token.y - top - MARGIN
-
-  return {
-    watcher: createBox(cell.x + streamWidth, top, CLIENT_WIDTH, height),
-    selector: createBox(cell.x + GAP, top - MARGIN, streamWidth - 2 * GAP, selectorHeight),
-    request: createBox(cell.x, top, streamWidth, Math.min(ROW.requestHeight, stream.y - top - 2 * MARGIN)),
-    stream,
-    token,
-  }
+/** The watcher at the end of a pipe. */
+export function getWatcherBox({ to, y }: Lane): Box {
+  return createBox(to, y - WATCHER.h / 2, WATCHER.w, WATCHER.h)
 }
 
-/** On a slide, the watchers share the height equally. */
-function layOutRows(
-  canvas: ChartCanvas,
-  steps: readonly WatchStep[],
-  apiServer: Box,
-): Pick<WatchLayout, 'area' | 'rows'> {
-  const left = canvas.isPortrait ? CONNECTOR_WIDTH : apiServer.x + apiServer.w
-  const top = canvas.isPortrait ? getBottom(apiServer) + PORTRAIT.marginTop : apiServer.y
-  const width = canvas.width - MARGIN - left
-  const rowCount = Math.max(...steps.map(({ watchers }) => watchers.length))
-
-  let y = top
-  const gap = canvas.isPortrait ? GAP : ROW.gap
-  const sharedHeight = (getBottom(apiServer) - y + gap) / rowCount - gap
-  const rows = Array.from({ length: rowCount }, () => {
-    const height = canvas.isPortrait ? ROW.height : sharedHeight
-    const row = layOutRow({ x: left, y, w: width, h: height })
-    y += height + gap
-    return row
-  })
-
-  return {
-    area: createBox(left, top, width, y - gap - top),
-    rows,
-  }
+export function getLaneBox({ from, to, y }: Lane, height: number): Box {
+  return createBox(Math.min(from, to), y - height / 2, Math.abs(to - from), height)
 }
 
-/** Takes all the steps, so that only cards and tokens move between them. */
-export function layOutWatch(canvas: ChartCanvas, steps: readonly WatchStep[]): WatchLayout {
-  const columns = layOutColumns(canvas)
-  const { etcd, apiServer } = columns
-  const left = etcd.x + etcd.w
-  const etcdStream = createBox(
-    left,
-    getBottom(etcd) - ETCD_STREAM.marginBottom - ETCD_STREAM.h,
-    apiServer.x - left,
-    ETCD_STREAM.h,
-  )
-  const cache = createBox(apiServer.x + CACHE.left, getMiddleY(etcdStream) - CACHE.h / 2, CACHE.w, CACHE.h)
+export const getDirection = ({ from, to }: Lane) => (to > from ? 'right' : 'left')
 
-  return { ...columns, cache, etcdStream, ...layOutRows(canvas, steps, apiServer) }
-}
+export const listEnds = ({ from, to, y }: Lane): Point[] => [
+  [from, y],
+  [to, y],
+]

@@ -1,80 +1,153 @@
-/** The left half of the watch chart: etcd's revisions. */
+/** etcd with its revisions, the API server's board with the pod's card, and the one watch between them. */
+import type { CardStyle } from '#scenes/charts'
 import type { Box, Shape } from '#scenes/shapes'
 import type { WatchContext } from './context.ts'
-import type { StoredRevision } from './read-chart.ts'
-import { centreLabel, createBox, createLabel, fillBox, measureLabel, slideIn } from '#scenes/charts'
-import { createPath, faint, getColour, paper, soft } from '#scenes/shapes'
-import { drawColumn } from './columns.ts'
-import { drawPodMark } from './tokens.ts'
+import {
+  centreLabel,
+  createLabel,
+  drawBoardTab,
+  drawCard,
+  drawComponentBox,
+  drawHeader,
+  drawNoticeBoard,
+  drawPod,
+  fadeIn,
+  fillBox,
+  getCardFace,
+  getCentre,
+  popIn,
+  slideIn,
+  TRIP,
+  wipe,
+} from '#scenes/charts'
+import { apiServerFill, createPath, createSymbol, getColour, paper, soft } from '#scenes/shapes'
+import { getDirection, getLaneBox } from './layout.ts'
+import {
+  animateEnvelope,
+  API_COLOUR,
+  drawEnvelope,
+  drawFlow,
+  drawPipe,
+  foldInto,
+  getEnvelopeBox,
+  getRestingPoint,
+  PIPE_HEIGHT,
+  travelFrom,
+} from './pipes.ts'
+import { getOpeningTime } from './timing.ts'
 
-export const HEADING_STYLE = { anchor: 'middle', weight: 700, size: 21 } as const
-const HEADING_BASELINE = 61
+/** Positions are relative to the middle of the header. */
+const HEADER = { gap: 9, symbolSize: 26, symbolLeft: -44, nameLeft: -10, baseline: 9, fontSize: 25 }
+const REVISION_LINE_HEIGHT = 25
+const POD_RADIUS = 48
+const BOARD_BORDER = 4
 
-const CARDS_TOP = 69
-const POD_CARD = { h: 84, middle: 29, radius: 22, inset: 32, numberSize: 32, baseline: 41, noteHeight: 34 }
-const CARD = { margin: 7, gap: 5, padding: 7, slideDistance: 40 } as const
-const PLACEHOLDER = { h: 29, numberSize: 22, baseline: 22, barGap: 14 }
+export function drawEtcd({ canvas, layout: { etcd, revisions } }: WatchContext): void {
+  const header = { ...etcd, h: revisions[0]!.y - etcd.y - HEADER.gap }
+  const [x, y] = getCentre(header)
+  const fill = getColour('etcd', 'on')
 
-export function drawStorageColumns({ canvas, layout: { etcd, apiServer } }: WatchContext): void {
-  const style = { ...HEADING_STYLE, fill: getColour('etcd') }
-  const heading = createLabel(etcd.x + etcd.w / 2, etcd.y + HEADING_BASELINE, canvas.t('revisions'), style)
-
-  canvas.add('etcd', etcd, [drawColumn('etcd', etcd, 'etcd'), heading])
-  canvas.add('api', apiServer, drawColumn('kube-apiserver', apiServer, canvas.t('api-server')))
+  canvas.add('etcd', etcd, [
+    drawComponentBox('etcd', etcd, false).shape,
+    drawHeader(header, getColour('etcd')),
+    createSymbol('etcd', x + HEADER.symbolLeft, y - HEADER.symbolSize / 2, HEADER.symbolSize, fill),
+    createLabel(x + HEADER.nameLeft, y + HEADER.baseline, 'etcd', { size: HEADER.fontSize, weight: 700, fill }),
+  ])
 }
 
-/** The talk's pod is beside the number, above its node. */
-function drawPodRevision(box: Box, { number, node = '' }: StoredRevision, pod: string): Shape[] {
-  const style = { weight: 700, fill: getColour('etcd', 'on') }
-  const noteBox = { ...box, y: box.y + box.h - POD_CARD.noteHeight, h: POD_CARD.noteHeight }
+function drawRevision(box: Box, number: string, change: string, isNew: boolean): Shape[] {
+  const colour = getColour('etcd')
+  const onColour = getColour('etcd', 'on')
+  const firstLine = { ...box, y: box.y + box.h / 2 - REVISION_LINE_HEIGHT, h: REVISION_LINE_HEIGHT }
+  const secondLine = { ...firstLine, y: firstLine.y + REVISION_LINE_HEIGHT }
 
   return [
-    fillBox(box, { fill: getColour('etcd') }),
-    createLabel(box.x + 2 * CARD.padding, box.y + POD_CARD.baseline, String(number), {
-      ...style,
-      size: POD_CARD.numberSize,
-    }),
-    ...drawPodMark(box.x + box.w - POD_CARD.inset, box.y + POD_CARD.middle, POD_CARD.radius, pod),
-    centreLabel(noteBox, node, { ...style, size: 22 }),
+    fillBox(box, { fill: isNew ? colour : paper, stroke: colour, width: 2 }),
+    centreLabel(firstLine, number, { weight: 600, fill: isNew ? onColour : soft }),
+    centreLabel(secondLine, change, { size: 22, weight: 700, fill: isNew ? onColour : colour }),
   ]
 }
 
-/** A revision that the step isn't about, with a grey bar instead of text. */
-function drawPlaceholder(box: Box, number: string): Shape[] {
-  const style = { size: PLACEHOLDER.numberSize, weight: 600, fill: soft }
-  const barLeft = Math.round(box.x + CARD.padding + measureLabel(number, style) + PLACEHOLDER.barGap)
+export function drawRevisions({ canvas, chart, layout, times }: WatchContext): void {
+  for (const [index, { number, node }] of chart.revisions.entries()) {
+    const box = layout.revisions[index]!
+    const isNew = chart.hops.includes('write') && index === chart.revisions.length - 1
+    const change = canvas.t(node ? 'pipes.pod-bound' : 'pipes.pod-created', { pod: chart.pod, node: node ?? '' })
+    const shapes = drawRevision(box, canvas.t('pipes.revision', { number: String(number) }), change, isNew)
 
-  return [
-    fillBox(box, { fill: paper, stroke: faint, width: 1.5 }),
-    createLabel(box.x + CARD.padding, box.y + PLACEHOLDER.baseline, number, style),
-    createPath(`M${barLeft} ${box.y + box.h / 2}H${box.x + box.w - PLACEHOLDER.barGap}`, { stroke: faint, width: 7 }),
-  ]
-}
-
-const getCardHeight = ({ pod }: StoredRevision) => (pod ? POD_CARD.h : PLACEHOLDER.h)
-
-/** The last revisions, as many as fit. */
-function listVisibleRevisions(revisions: readonly StoredRevision[], height: number): readonly StoredRevision[] {
-  const neededHeight = revisions.reduce((total, revision) => total + getCardHeight(revision) + CARD.gap, 0)
-  return neededHeight <= height ? revisions : listVisibleRevisions(revisions.slice(1), height)
-}
-
-export function layOutCards({ step, layout: { etcd } }: WatchContext): (StoredRevision & { box: Box })[] {
-  let y = etcd.y + CARDS_TOP
-  return listVisibleRevisions(step.stored, etcd.h - CARDS_TOP).map(revision => {
-    const box = createBox(etcd.x + CARD.margin, y, etcd.w - 2 * CARD.margin, getCardHeight(revision))
-    y += box.h + CARD.gap
-    return { ...revision, box }
-  })
-}
-
-export function drawEtcd(context: WatchContext): void {
-  const { canvas, times } = context
-  const arrival = times.stored !== undefined && slideIn(0, -CARD.slideDistance, times.stored)
-
-  for (const card of layOutCards(context)) {
-    const { number, box, pod } = card
-    if (pod) canvas.add(`etcd/${number}`, box, drawPodRevision(box, card, pod), arrival)
-    else canvas.add(`etcd/${number}`, box, drawPlaceholder(box, String(number)))
+    // It enters where the API server's arrow ends.
+    const offset = layout.storeLane.y - getCentre(box)[1]
+    canvas.add(`etcd/${number}`, box, shapes, isNew && slideIn(0, offset, times.store[1]))
   }
+}
+
+/** Continues the board's left border downwards, and opens its lower border. */
+function drawSpine({ x, y, w, h }: Box, board: Box): Shape[] {
+  const outline = `M${x} ${y}v${h}h${w}V${board.y + board.h}`
+
+  return [
+    fillBox({ x, y, w, h }, { r: 0, fill: apiServerFill }),
+    createPath(outline, { stroke: API_COLOUR, width: BOARD_BORDER }),
+  ]
+}
+
+export function drawBoard({ canvas, layout: { board, spine } }: WatchContext): void {
+  const tab = drawBoardTab(board, canvas.t('api-server'))
+  const shapes = [tab.shapes, drawNoticeBoard(board), spine ? drawSpine(spine, board) : []]
+
+  canvas.add('api', spine ? { ...board, h: spine.y + spine.h - board.y } : board, shapes)
+}
+
+function getCardStyle({ canvas, chart }: WatchContext): CardStyle {
+  const { node } = chart.revisions.at(-1)!
+  if (!node) return { status: { text: canvas.t('pipes.no-node'), colour: soft } }
+
+  const colour = getColour('kube-scheduler')
+  const isNew = chart.stage === 'bound'
+  return { status: { text: node, colour, isSolid: isNew }, border: isNew ? colour : undefined }
+}
+
+/** The card appears once etcd has reported the pod. */
+export function drawPinnedCard(context: WatchContext): void {
+  const { canvas, chart, layout, times } = context
+  if (chart.revisions.length === 0 || chart.stage === 'created') return
+
+  const style = getCardStyle(context)
+  const pod = drawPod(getCentre(getCardFace(layout.card, style)), POD_RADIUS, chart.pod, 'pending')
+  const isFirst = chart.revisions.length === 1
+  const motion = isFirst ? popIn(times.report[1]) : fadeIn(times.request[1])
+
+  canvas.add('card', layout.card, drawCard(layout.card, style, pod), motion)
+}
+
+/** An envelope with a message stays in the pipe. Any other goes on into the card. */
+function drawReport({ canvas, chart, layout, times }: WatchContext): void {
+  const { etcdPipe, card } = layout
+  const revision = layout.revisions[chart.revisions.length - 1]!
+  const point = getRestingPoint(etcdPipe)
+  const message = canvas.messages.find(({ from }) => from === 'etcd')
+
+  const isPassing = chart.hops.includes('report') && !message
+  const overlays = isPassing ? [animateEnvelope(chart.pod, revision, point, times.report, card)] : []
+  const [box, shapes, motion] = drawFlow(etcdPipe, times.report)
+  canvas.add('flow/etcd', box, shapes, { ...motion, overlays })
+  if (!message) return
+
+  const envelope = getEnvelopeBox(point)
+  const trip = travelFrom(foldInto(envelope, revision), times.report)
+  canvas.addMessage(message, envelope, { x: etcdPipe.from }, drawEnvelope(envelope, chart.pod), trip)
+}
+
+/** The API server's watch on etcd. */
+export function drawEtcdPipe(context: WatchContext): void {
+  const { canvas, chart, layout } = context
+  const { etcdPipe } = layout
+  if (chart.stage === 'polling') return
+
+  // The request goes against the events' direction.
+  const direction = getDirection(etcdPipe) === 'right' ? 'left' : 'right'
+  const opening = chart.stage === 'opened' && wipe(direction, getOpeningTime(chart.watchers.length), TRIP)
+  canvas.add('pipe/etcd', getLaneBox(etcdPipe, PIPE_HEIGHT), drawPipe(etcdPipe), opening)
+
+  if (chart.hops.includes('report') || chart.watchers.some(({ event }) => event)) drawReport(context)
 }

@@ -1,113 +1,79 @@
-/** A request in the watch chart: from its client to the API server, which alone writes to etcd. */
-import type { Box, Shape } from '#scenes/shapes'
+/** A write goes from its client to the API server, which alone writes to etcd. */
+import type { Point } from '#base/geometry'
+import type { Box, RenderedPart, Shape, Tween } from '#scenes/shapes'
 import type { WatchContext } from './context.ts'
-import type { Watcher } from './read-chart.ts'
-import { createBox, createLabel, drawArrow, fillBox, LEAD, measureLabel, wipe } from '#scenes/charts'
-import { getColour } from '#scenes/shapes'
-import { HEADER_HEIGHT, MARGIN } from './columns.ts'
-import { getMiddleY, insetBox } from './layout.ts'
-import { PAUSE } from './motion.ts'
-import { layOutCards } from './storage.ts'
-import { drawFittedText, fitsLine, MIN_SIZE } from './text.ts'
-import { ARROW_BOX, drawHorizontalArrow } from './tokens.ts'
+import type { Span } from './timing.ts'
+import { CHANGE, createOverlay, drawArrow, drawLoop, drawPod, getCentre, getSquare, wipe } from '#scenes/charts'
+import { getBoundingBox, getColour, splitInTwoLines } from '#scenes/shapes'
+import { listEnds } from './layout.ts'
+import { API_COLOUR, moveTo } from './pipes.ts'
+import { getDuration } from './timing.ts'
 
-interface Request extends Watcher {
-  text: string
+interface Arrow {
   box: Box
+  shapes: Shape[]
+  tail: Point
+  span: Span
+  tweens: Tween[]
 }
 
-/** The request's label is off centre, to leave room for the arrowhead. */
-const PILL = { h: 34, size: 20, padding: 12, narrowPadding: 8, offsetX: 8, margin: 14 }
-const STORE_LABEL = { offsetX: 7, baseline: 26 }
-/** From the top of the API server. */
-const STORE_ARROW_TOP = 17
-/** From etcd's edge. */
-const STORE_BEND = 50
+const CREATOR = 'replicaset-controller'
+const ARROW_PADDING = 12
+const POD_RADIUS = 26
 
-/** A text that is too long for one line of code is set in narrower type, and wraps. */
-function drawPill({ text, box }: Request, fill: string, textColour: string): Shape[] {
-  const maxWidth = box.w - 2 * PILL.margin
-  const codeStyle = { mono: true, weight: 700, size: box.h < PILL.h ? MIN_SIZE : PILL.size }
-  const isCode = fitsLine(text, maxWidth - 2 * PILL.padding, codeStyle)
-  const style = isCode ? codeStyle : { size: MIN_SIZE, weight: 650 }
-  const padding = isCode ? PILL.padding : PILL.narrowPadding
+function createArrow(points: readonly Point[], colour: string, span: Span): Arrow {
+  const tail = points[0]!
+  const direction = points.at(-1)![0] > tail[0] ? 'right' : 'left'
+  const box = getBoundingBox(points.map(point => getSquare(point, ARROW_PADDING)))
 
-  const neededWidth = Math.ceil(measureLabel(text, style)) + 2 * padding
-  const width = Math.min(neededWidth, maxWidth)
-  const height = isCode || neededWidth <= maxWidth ? Math.min(PILL.h, box.h) : box.h
-  const pill = createBox(box.x + PILL.offsetX + (box.w - width) / 2, box.y + (box.h - height) / 2, width, height)
-
-  const paragraph = { text, style: { ...style, anchor: 'middle', fill: textColour } } as const
-  const label = drawFittedText(insetBox(pill, { x: padding, y: 0 }), [paragraph])
-  return [fillBox(pill, { r: Math.min(height, PILL.h) / 2, fill }), ...label]
+  return { box, shapes: drawArrow(points, colour), tail, span, ...wipe(direction, span[0], getDuration(span)) }
 }
 
-function drawRequest(request: Request): Shape[] {
-  const { box, program, text } = request
-  const colour = getColour(program)
-  const arrow = drawHorizontalArrow({ from: box.x + box.w, to: box.x + MARGIN, y: box.y + box.h / 2 }, colour)
+/** The new pod rides along with its write, through the API server and into etcd. */
+function animatePod({ chart, layout, times: { request, store } }: WatchContext): RenderedPart {
+  const { createRoute, board, storeLane, etcd } = layout
+  const start = createRoute[0]!
+  const [boardX] = getCentre(board)
+  const box = getSquare(start, POD_RADIUS)
 
-  return text ? [...arrow, ...drawPill(request, colour, getColour(program, 'on'))] : arrow
-}
-
-/** On a slide, the arrow leads to the revision's card. */
-function routeStoreArrow(context: WatchContext, request: Box): [x: number, y: number][] {
-  const { canvas, layout } = context
-  const { etcd, apiServer } = layout
-  const left = etcd.x + etcd.w + MARGIN
-  const card = layOutCards(context).at(-1)?.box
-
-  if (!card || canvas.isPortrait) return [apiServer.x, left].map(x => [x, apiServer.y + STORE_ARROW_TOP])
-
-  const y = getMiddleY(request)
-  const start = y > apiServer.y + HEADER_HEIGHT ? apiServer.x + apiServer.w : apiServer.x
-  return [
-    [start, y],
-    [left + STORE_BEND, y],
-    [left + STORE_BEND, getMiddleY(card)],
-    [left, getMiddleY(card)],
+  const entered = moveTo(box, [boardX, start[1]])
+  const checked = moveTo(box, [boardX, storeLane.y])
+  const stored = moveTo(box, [getCentre(etcd)[0], storeLane.y])
+  const tweens: Tween[] = [
+    ['transform', 'none', entered, ...request],
+    ['transform', entered, checked, request[1], store[0]],
+    ['transform', checked, stored, ...store],
   ]
-}
 
-function drawStoreArrow(context: WatchContext, request: Request): void {
-  const { canvas, layout, times } = context
-  const { apiServer } = layout
-  const message = canvas.messages.find(({ to }) => to === 'etcd')
-  if (!message) return
-
-  const points = routeStoreArrow(context, request.box)
-  const [right, startY] = points[0]!
-  const [left, endY] = points.at(-1)!
-
-  const colour = getColour('kube-apiserver')
-  const isBent = points.length > 2
-  const labelX = isBent ? apiServer.x + apiServer.w / 2 : (left + right) / 2 + STORE_LABEL.offsetX
-  const labelY = (isBent ? Math.max(startY, apiServer.y + HEADER_HEIGHT) : startY) + STORE_LABEL.baseline
-  const label = createLabel(labelX, labelY, canvas.t('write'), { anchor: 'middle', weight: 700, fill: colour })
-
-  const top = Math.min(startY, endY) - ARROW_BOX.halfWidth
-  const width = apiServer.x + (isBent ? apiServer.w : 0) - left
-  const box = createBox(left, top, width, Math.abs(endY - startY) + ARROW_BOX.heightWithLabel)
-  const start = times.requested + PAUSE
-  const shapes = [drawArrow(points, colour), label]
-  canvas.addMessage(message, box, { x: right }, shapes, wipe('left', start, times.stored! - start))
+  return createOverlay(box, drawPod(start, POD_RADIUS, chart.pod, 'pending'), [request[0], store[1]], tweens)
 }
 
 export function drawWrite(context: WatchContext): void {
-  const { canvas, step, layout, times } = context
-  const message = canvas.messages.find(({ from, to }) => to === 'api' && from !== 'etcd')
-  const index = step.watchers.findIndex(({ request }) => request !== undefined)
-  const watcher = step.watchers[index]
-  if (!message || !watcher) return
+  const { canvas, chart, layout, times } = context
+  const { creator } = layout
+  const isCreating = chart.revisions.length === 1
+  const route = isCreating ? layout.createRoute : layout.bindRoute
+  const arrows = [
+    createArrow(route, getColour(isCreating ? CREATOR : 'kube-scheduler'), times.request),
+    createArrow(listEnds(layout.storeLane), API_COLOUR, times.store),
+  ]
 
-  const box = layout.rows[index]!.request
-  const request = { ...watcher, text: watcher.request!, box }
-  canvas.addMessage(
-    message,
-    box,
-    { x: box.x + box.w },
-    drawRequest(request),
-    wipe('left', LEAD, times.requested - LEAD),
-  )
-  drawStoreArrow(context, request)
+  const messages = canvas.messages.filter(({ kind }) => kind === 'writes')
+  for (const [index, message] of messages.entries()) {
+    const { box, shapes, tail, tweens } = arrows[index]!
+    canvas.addMessage(message, box, { x: tail[0] }, shapes, { tweens })
+  }
+  if (!isCreating) return
+
+  const robot = drawLoop(CREATOR, creator, splitInTwoLines(canvas.getName(CREATOR)), 'acting')
+  if (messages.length > 0) return canvas.add(CREATOR, creator, robot, { overlays: [animatePod(context)] })
+
+  // The step is about the event that follows, so the write fades once it is stored.
+  const end = times.store[1]
+  const overlays = [
+    createOverlay(creator, robot, [CHANGE, end], [], CHANGE),
+    ...arrows.map(({ box, shapes, span, tweens }) => createOverlay(box, shapes, [span[0], end], tweens, CHANGE)),
+    animatePod(context),
+  ]
+  canvas.add('write', creator, [], { overlays })
 }

@@ -101,16 +101,20 @@ function renderAnswerSpace(
   )
 }
 
-/** Asks with the picture's first step, as the presenter does. The text and the later steps give the answer away. */
+/** Asks with the step whose caption is the question, or else the first. The text and the others give the answer away. */
 function askBeforePicture(
   passage: ReadingPassage,
   picture: PagePicture,
   asked: NumberedQuestion | undefined,
   { pictures, translate }: Pick<PageContext, 'pictures' | 'translate'>,
 ): string {
-  const showsFirst = picture.steps.length > 1 || posesQuestion(passage, picture, pictures)
-  const first = showsFirst ? renderSteps([getPosingStep(picture, passage.question ?? passage.title)]) : ''
-  const later = renderSteps(listPrintedSteps(picture.steps.slice(showsFirst ? 1 : 0)))
+  const { steps } = picture
+  const question = passage.question ?? passage.title
+  const posingStep = steps.find(({ caption }) => caption === question) ?? steps[0]!
+
+  const showsFirst = steps.length > 1 || posesQuestion(passage, picture, pictures)
+  const first = showsFirst ? renderSteps([getPosingStep({ steps: [posingStep] }, question)]) : ''
+  const later = renderSteps(listPrintedSteps(showsFirst ? steps.filter(step => step !== posingStep) : steps))
 
   const { above, below } = splitAtQuestion(passage, pictures, other =>
     other === picture ? later : renderPicture(other),

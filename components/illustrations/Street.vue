@@ -56,7 +56,7 @@ onMounted(() => {
   /* The sun takes its time. */
   --motion: 2s;
 
-  display: contents;
+  max-width: 100%;
 
   /* It rises from behind the horizon, which is the picture's lower edge. */
   .picture-step {
@@ -81,9 +81,10 @@ onMounted(() => {
   .slide-title {
     position: absolute;
     z-index: 1;
-    bottom: 366px;
-    right: var(--margin);
-    left: 376px;
+    inset: 14px var(--margin) 366px 376px;
+
+    /* A long title reaches down to the sun, instead of leaving the slide. */
+    align-items: safe flex-end;
   }
 
   h1 {

@@ -1,4 +1,4 @@
-import type { IllustrationFrame, IllustrationPart, Language, MessageFormatter, Point } from '#kubernetes/drawing'
+import type { IllustrationFrame, IllustrationPart, Language, MessageFormatter, Point, Shape } from '#kubernetes/drawing'
 import {
   createPart,
   createPath,
@@ -7,6 +7,7 @@ import {
   getColour,
   getHexagonPathData,
   getMessages,
+  HIGHLIGHT,
   ink,
   round,
   soft,
@@ -71,14 +72,20 @@ function traceRay(index: number): string {
   return `M${ends.join('L')}`
 }
 
+/** The outline sets a pod off from the sun in the dark scheme, where both are light. */
+function drawSunlitPod(x: number, letter: string): Shape[] {
+  const y = -POD.radius - 3
+  const outline = createPath(getHexagonPathData(x, y, POD.radius), { stroke: HIGHLIGHT.text, width: 2.5 })
+
+  return [...drawPod(x, y, POD.radius, letter), outline]
+}
+
 /** The sun rises behind the three pods, and then its rays spread. */
 function drawSunrise(at: Point): IllustrationPart[] {
   const [x, y] = at
   const disc = `M${-SUN_RADIUS} 0a${SUN_RADIUS} ${SUN_RADIUS} 0 0 1 ${2 * SUN_RADIUS} 0z`
   const rays = Array.from({ length: RAYS.count }, (_, index) => traceRay(index)).join('')
-  const pods = ['A', 'C', 'N'].map((letter, index) =>
-    drawPod((index - 1) * POD.pitch, -POD.radius - 2, POD.radius, letter),
-  )
+  const pods = ['A', 'C', 'N'].map((letter, index) => drawSunlitPod((index - 1) * POD.pitch, letter))
 
   return [
     createPart('rays', [createPath(rays, { stroke: SUNLIGHT, width: 9 })], {

@@ -80,7 +80,7 @@ const terminalStyle = computed(() => {
 })
 /** When presenting with a real cluster, the commands are typed there. */
 const RealClusterOverlay = isRealCluster
-  ? defineAsyncComponent(() => import('../packages/live/src/ui/real-cluster/RealClusterOverlay.vue'))
+  ? defineAsyncComponent(() => import('../packages/live/src/ui/ClusterOverlay.vue'))
   : undefined
 const acts = computed(() => session.value?.acts[currentCommand.value - 1])
 const isAnswerRevealed = computed(() => isSinglePagePrint.value || executedCount.value > 0)

@@ -17,6 +17,7 @@ it.each(['talks', '/talks', 'talks/', '//evil.example/', '/a b/', 'https://x.exa
 it.each([
   ['a scene', '<Scene name="node-lost" />', true],
   ['a recording', '<Scene\n  name="cluster-story"\n/>', true],
+  ['the power cut', '<PowerCut />', true],
   ['an exercise', '<practice-task id="typo" />', true],
   ['a scene after a code block', '```sh\nls\n```\n\n<Scene name="node-lost" />\n\n```sh\nls\n```', true],
   ['a tag in a code block', '````md\n```\n<Scene name="node-lost" />\n```\n````', false],

@@ -6,7 +6,7 @@ import type { ClusterRun } from './cluster-run.ts'
  * frozen in `link-baselines.json`, and lists the actions to replay.
  * 2. `2.`, a four-character checksum and a compressed `LinkV2` as JSON. It holds the cluster itself, as a diff against
  * one of those steps.
- * Never change `link-baselines.json`, the `Snapshot` fields or the encodings in `json-diff.ts` and `link-codec.ts`. Add
+ * Never change `link-baselines*.json`, the `Snapshot` fields or the encodings in `json-diff.ts` and `link-codec.ts`. Add
  * a format 3 instead.
  */
 import type { JsonDiff } from './json-diff.ts'
@@ -14,7 +14,7 @@ import type { LinkState, VisibleItems } from './snapshot.ts'
 import { diffTerminalStates } from '#cluster/terminal'
 import { DEFAULT_CHECKPOINT } from '#scenes/slide'
 import { createJsonDiff } from './json-diff.ts'
-import { getBaseline, hasBaseline } from './link-baselines.ts'
+import { getBaseline, listStepBaselines } from './link-baselines.ts'
 import { compressLink } from './link-codec.ts'
 import { createSnapshot, EVENT_KEY_PREFIX } from './snapshot.ts'
 import { getTerminalState, INITIAL_TERMINAL_STATE } from './terminal-state.ts'
@@ -49,6 +49,20 @@ export function removeEvents({ cluster, seen }: LinkState): LinkState {
   return { cluster: { ...cluster, etcd: { ...cluster.etcd, keys } }, seen }
 }
 
+/** A cluster that was opened from an old link still resembles the step's older baseline. */
+async function diffClosestBaseline(step: string, state: LinkState, detail: LinkDetail) {
+  async function diffBaseline(from: string) {
+    const base = await getBaseline(from)
+    const diff = createJsonDiff(detail === 'all' ? base : removeEvents(base), state)
+    return { from, diff, size: JSON.stringify(diff)?.length ?? 0 }
+  }
+
+  const names = await listStepBaselines(step)
+  const diffs = await Promise.all((names.length > 0 ? names : [DEFAULT_CHECKPOINT]).map(diffBaseline))
+
+  return diffs.toSorted((a, b) => a.size - b.size)[0]!
+}
+
 async function encodeLink(
   { history, done, checkpoints, cluster }: ClusterRun,
   seen: VisibleItems,
@@ -56,20 +70,19 @@ async function encodeLink(
   keepsTerminal: boolean,
 ): Promise<string> {
   const { beginning, actions } = history
-  const from = (await hasBaseline(beginning)) ? beginning : DEFAULT_CHECKPOINT
   const toState = (simulation: typeof cluster): LinkState => {
     const state = cloneJson({ cluster: createSnapshot(simulation), seen })
     return detail === 'all' ? state : removeEvents(state)
   }
-  const base = await getBaseline(from)
   const now = toState(cluster)
   const began = detail === 'now' ? now : toState(checkpoints[0]!.cluster)
+  const { from, diff } = await diffClosestBaseline(beginning, began, detail)
   // Without the history, a single action restores the terminal's files and variables.
   const terminal =
     detail === 'now' && keepsTerminal && diffTerminalStates(INITIAL_TERMINAL_STATE, getTerminalState({ history, done }))
   const link: LinkV2 = {
     from,
-    began: createJsonDiff(detail === 'all' ? base : removeEvents(base), began),
+    began: diff,
     now: createJsonDiff(began, now),
     ...(from !== beginning && { beginning }),
     ...(detail !== 'now' && actions.length && { deeds: actions, done }),

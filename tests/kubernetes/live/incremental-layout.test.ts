@@ -76,6 +76,21 @@ it.each(['en', 'fr'] as const)(
   },
 )
 
+it('keeps the components apart in French', () => {
+  const { frames, clusters } = playWithCheckpoints(nodeSilent)
+  const { content } = createViewState(deserializeSimulation(clusters[0]!), frames[0])
+  const { parts } = createClusterRenderer(frames, createTranslator('fr', readMessages('fr')), false)(
+    content,
+    [],
+    0,
+  ).drawing
+  const badges = parts.filter(({ id }) => content.actors.some(actor => actor.id === id)).toSorted((a, b) => a.x - b.x)
+  const gaps = badges.slice(1).map(({ x }, index) => x - badges[index]!.x - badges[index]!.w)
+
+  expect(badges).toHaveLength(content.actors.length)
+  expect(Math.min(...gaps)).toBeGreaterThanOrEqual(6)
+})
+
 it.each([etcdWatch, schedulerDecision, nodeSilent, nodeLost] as Scene[])(
   'draws the cluster of every step of $name, which is itself shown as a chart',
   scene => {

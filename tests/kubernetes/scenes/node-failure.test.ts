@@ -49,17 +49,25 @@ const readPart = (stage: NodeFailureChart['stage'], prefix?: string) => readText
 it('fails one visitor in three until the rules change, long before the repair', () => {
   expect(charts.map(({ backends }) => backends!.join(''))).toEqual('ABC ABC ABC ABC AC AC AC AC AC ACN ACN'.split(' '))
   expect(readPart('silent', 'card/')).toBe('Node node-2 Ready Pod B Ready')
-  expect(readPart('silent', 'visitors')).toBe('1 visitor in 3: no answer')
+  expect(readPart('silent', 'visitors')).toBe('About 1 visitor in 3: no answer')
   expect(readPart('rules', 'wheel')).toBe('A C kernel rules')
+})
+
+it('drops the node from the load balancer long before the cluster notices', () => {
+  expect(readPart('healthy', 'direct')).toBe('health check: passes')
+  expect(readPart('silent', 'direct')).toBe('health check: fails')
+  expect(readPart('silent', 'detour')).toBe('B C A other nodes')
+  expect(readPart('silent', 'balancer')).toBe('load balancer 198.51.100.1')
+  expect(readPart('repaired', 'balancer')).toBe('load balancer')
 })
 
 it('shows the simulated time on the stopwatches', () => {
   const silences = (['healthy', 'silent', 'tainted'] as const).map(stage => readPart(stage, 'silence/dial'))
   const countdown = (['tolerated', 'evicted'] as const).map(stage => readPart(stage, 'toleration/dial'))
 
-  expect(silences).toEqual(['10 s', '49 s', '50 s'])
+  expect(silences).toEqual(['10 s of silence', '49 s of silence', '50 s of silence'])
   expect(countdown).toEqual(['120 s left', '0 s'])
-  expect(readPart('repaired')).toMatch(/^50 s .* 300 s .* 2 s .* B 3:07 N 3:13$/)
+  expect(readPart('repaired')).toMatch(/^about 50 s .* 300 s .* 2 s .* B 3:07 N 3:13$/)
 })
 
 it('counts a pod that isn’t ready, but not one that is Terminating', () => {

@@ -156,6 +156,12 @@ function executeCall(cloud: Cloud, { call, payload }: CloudRequest): CloudRespon
   }
 }
 
+/** A load balancer's health check. A real one takes a few seconds to notice that a machine is off. */
+export function listHealthyNodes({ machines, silent }: Cloud, nodes: readonly string[], now: number): string[] {
+  const hasFailedRecently = (node: string) => now - (silent[node] ?? -UNHEALTHY_TIMEOUT_MS) < UNHEALTHY_TIMEOUT_MS
+  return nodes.filter(node => machines[node] && !machines[node].off && !hasFailedRecently(node))
+}
+
 /** Forwards a connection from a load balancer to the node port of a random healthy backend. */
 function forwardConnection(
   cloud: Cloud,
@@ -167,12 +173,7 @@ function forwardConnection(
     ports: {} as Record<number, number>,
     nodes: [],
   }
-  const healthy = nodes.filter(
-    node =>
-      cloud.machines[node] &&
-      !cloud.machines[node].off &&
-      context.now - (cloud.silent[node] ?? -UNHEALTHY_TIMEOUT_MS) >= UNHEALTHY_TIMEOUT_MS,
-  )
+  const healthy = listHealthyNodes(cloud, nodes, context.now)
   const node = healthy[Math.floor(context.random() * healthy.length)]
   if (!node || !ports[port]) return context.send(client, 'Refused', { id, to: `${address}:${port}` })
   const { address: host } = cloud.machines[node]!

@@ -17,6 +17,9 @@ export const RE_SCENE_COMPONENT = new RegExp(
   `/(?:${SCENE_TAG_PATTERN})\\.vue["'?]|resolveComponent\\(["'](?:${SCENE_TAG_PATTERN})["']`,
 )
 
+/** This illustration opens the clusters of `node-silent`. */
+const RE_POWER_CUT = /<(?:PowerCut|power-cut)\b/
+
 /** Lists the scenes of a slide that the build can simulate. */
 export function findSceneRequests(markup: string, deckLanguage?: string): SceneRequest[] {
   return parseSceneTags(markup, deckLanguage).flatMap(({ request }) => request ?? [])
@@ -36,6 +39,8 @@ export function findBlockRequests(slides: readonly { content: string }[]): Scene
 export function findLiveSceneNames(slides: readonly { content: string }[]): string[] {
   const requests = slides.flatMap(({ content }) => findSceneRequests(content))
   const names = new Set(requests.flatMap(({ name }) => getScenesToPlay(name)))
+  if (slides.some(({ content }) => RE_POWER_CUT.test(content))) names.add('node-silent')
+
   return listSceneNames().filter(name => names.has(name) || DEFAULT_CHECKPOINT.startsWith(`${name}/`))
 }
 

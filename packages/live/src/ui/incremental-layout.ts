@@ -51,16 +51,15 @@ function findFreeSlot(
   { x: rowX, w: rowWidth }: Pick<Box, 'x' | 'w'>,
   w: number,
   idealX: number,
-  gap = CARD_GAP,
 ): number | undefined {
   const candidates = [
     rowX,
-    ...occupied.map(box => box.x + box.w + gap),
+    ...occupied.map(box => box.x + box.w + CARD_GAP),
     idealX,
-    ...occupied.map(box => box.x - gap - w),
+    ...occupied.map(box => box.x - CARD_GAP - w),
   ]
   return candidates
-    .filter(x => x >= rowX && x + w <= rowX + rowWidth && !occupied.some(box => overlaps({ ...box, x, w }, box, gap)))
+    .filter(x => x >= rowX && x + w <= rowX + rowWidth && !occupied.some(box => overlaps({ ...box, x, w }, box)))
     .sort((a, b) => Math.abs(a - idealX) - Math.abs(b - idealX))[0]
 }
 
@@ -113,7 +112,7 @@ function placeBadges(
       .filter(([otherId]) => order.indexOf(otherId) < order.indexOf(id))
       .map(([, { place }]) => place.x + place.w)
     const findSlot = () =>
-      findFreeSlot(getPlacedBoxes(), { x: 0, w: VIEW_SIZE.width }, w, Math.max(0, ...precedingEdges), 0)
+      findFreeSlot(getPlacedBoxes(), { x: 0, w: VIEW_SIZE.width }, w, Math.max(0, ...precedingEdges))
     let x = findSlot()
     const idleControllers = [...badges.keys()].filter(
       otherId => writers[otherId] === 'kube-controller-manager' && !activeIds.has(otherId),

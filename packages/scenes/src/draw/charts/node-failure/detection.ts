@@ -7,13 +7,13 @@ import { drawCard, drawPod, drawPodCard, getCardFace, READY } from '../board-car
 import { createBox, drawText, fillBox, getCentre } from '../chart-builder.ts'
 import { CHANGE, createOverlay, fadeIn, LEAD, slideIn } from '../motion-presets.ts'
 import { ARROW_MS, getRouteBox } from '../routes.ts'
-import { drawNeedle } from '../service-visits.ts'
 import { drawSuccessBadge, drawTraffic } from '../visitors.ts'
-import { drawWheel } from '../wheel.ts'
+import { drawNeedle, drawWheel } from '../wheel.ts'
 import { addActor, addMessage } from './arrows.ts'
+import { addBalancer } from './balanced-traffic.ts'
 import { addBoard, addCard, getUnreadyStatus } from './cards.ts'
 import { addAlarm, addMachine, addStopwatch, drawMachine } from './shared-parts.ts'
-import { addSilenceLabel, drawNodeCard, getNodeJarBox, readSilence } from './silence.ts'
+import { drawNodeCard, getNodeJarBox, readSilence } from './silence.ts'
 import { addText, MOVED } from './step.ts'
 
 /** In ms: when a step's first and second messages leave. */
@@ -32,18 +32,17 @@ function drawTaintLid({ t }: FailureStep, card: Box): { box: Box; shapes: Shape[
 
 export function drawTaint(step: FailureStep): void {
   const { canvas, chart, layout, t } = step
-  const { board, node, pod, actor, write, note } = layout.taint
-  const { stopwatch } = layout.silence
+  const { board, node, pod, actor, write, stopwatch, note } = layout.taint
   const written = FIRST + ARROW_MS
 
-  addSilenceLabel(step)
   addStopwatch(step, 'silence', stopwatch, {
     read: seconds => readSilence(step, seconds),
     seconds: [chart.previous, chart.now],
-    start: 0,
+    start: MOVED,
     duration: 100,
+    from: layout.silence.stopwatch,
   })
-  addAlarm(step, stopwatch, red, 100)
+  addAlarm(step, stopwatch, red, MOVED + 100)
 
   addBoard(step, board)
   addActor(step, 'node-lifecycle-controller', actor, canvas.t('node-lifecycle-controller'))
@@ -132,7 +131,7 @@ function addBackends(step: FailureStep, written: number): void {
 
 export function drawRules(step: FailureStep): void {
   const { canvas, chart, layout, pods, t } = step
-  const { board, actor, watch, write, wheel, arrivals, visitorsLabel } = layout.rules
+  const { board, actor, watch, write, wheel, balancer, arrivals, visitorsLabel } = layout.rules
   const written = SECOND + ARROW_MS
 
   addBoard(step, board)
@@ -143,6 +142,7 @@ export function drawRules(step: FailureStep): void {
 
   addBackends(step, written)
   canvas.add('arrivals', getRouteBox(arrivals), drawTraffic(arrivals), fadeIn(MOVED))
+  addBalancer(step, balancer, fadeIn(MOVED))
   const style = { size: canvas.isPortrait ? 18 : 22, fill: served }
   addText(step, 'arrivals/label', visitorsLabel, t('answered'), style, fadeIn(written + CHANGE))
 

@@ -4,14 +4,13 @@ import type { Box, Shape } from '../../shapes.ts'
 import type { CardStyle } from '../board-cards.ts'
 import type { StopwatchReading } from '../stopwatch.ts'
 import type { FailureStep } from './step.ts'
-import { createCross, createPath, edge, getColour, ink, paper, raised, red, served, soft } from '../../shapes.ts'
+import { createCross, createPath, edge, getColour, ink, paper, raised, red } from '../../shapes.ts'
 import { drawCard, drawPod, drawPodCard, getCardFace, READY } from '../board-cards.ts'
 import { centreLabel, createBox, fillBox, getCentre, getSquare, measureLabel } from '../chart-builder.ts'
 import { CHANGE, createOverlay, fadeIn, LEAD, popIn, TRIP, wipe } from '../motion-presets.ts'
 import { drawHeader, TAB_HEIGHT } from '../notice-board.ts'
-import { drawRoute, getRouteBox } from '../routes.ts'
-import { drawSuccessBadge, drawTraffic } from '../visitors.ts'
 import { addMessage } from './arrows.ts'
+import { addVisitors } from './balanced-traffic.ts'
 import { addBoard } from './cards.ts'
 import { addMachine, addStopwatch, drawMachine } from './shared-parts.ts'
 import { addText, formatSeconds } from './step.ts'
@@ -45,16 +44,11 @@ export function readSilence(step: FailureStep, seconds: number): StopwatchReadin
   const isLate = seconds > step.chart.period
   return {
     value: formatSeconds(step, seconds),
+    note: step.t('silence'),
     arc: [0, Math.min(1, seconds / step.chart.unknownAt)],
     colour: isLate ? red : alive,
     valueColour: isLate ? red : ink,
   }
-}
-
-export function addSilenceLabel(step: FailureStep): void {
-  const { x, y, w, h } = step.layout.silence.stopwatch
-  const box = createBox(x - 30, y + h + 8, w + 60, 28)
-  addText(step, 'silence/label', box, step.t('silence'), { size: 21, weight: 500, fill: soft })
 }
 
 /** Both layers, without what changes in the machine. */
@@ -127,21 +121,6 @@ function addHeartbeats(step: FailureStep): void {
   addText(step, 'pulse/label', label, step.t('heartbeat'), { size: 24, fill: alive })
 }
 
-function addVisitors(step: FailureStep, isFailing: boolean, motion?: Motion): void {
-  const { visitors, visitorsHead, visitorsEnd, visitorsLabel } = step.layout.silence
-  const fill = isFailing ? red : served
-  const outcome = isFailing ? createCross(...visitorsEnd, 19) : drawSuccessBadge(...visitorsEnd, 19)
-  const label = step.t(isFailing ? 'unanswered' : 'answered')
-
-  step.canvas.add(
-    'visitors',
-    getRouteBox(visitors),
-    [drawTraffic(visitors, fill), drawRoute(visitorsHead, fill), outcome],
-    motion,
-  )
-  addText(step, 'visitors/label', visitorsLabel, label, { size: step.canvas.isPortrait ? 21 : 23, fill }, motion)
-}
-
 function addRenewal(step: FailureStep): void {
   const { node } = step.layout.silence
   addMessage(step, 'writes', `M${CORNER_X} ${layOutPulse(step).y}V${node.y + node.h + 2}`, LEAD)
@@ -154,9 +133,8 @@ export function drawHeartbeats(step: FailureStep): void {
   addJar(step, false)
   addHeartbeats(step)
   addRenewal(step)
-  addVisitors(step, false)
+  addVisitors(step)
 
-  addSilenceLabel(step)
   addStopwatch(step, 'silence', step.layout.silence.stopwatch, {
     read: seconds => readSilence(step, seconds === BEAT_COUNT * period ? period : seconds % period),
     seconds: [0, BEAT_COUNT * period],
@@ -182,13 +160,12 @@ export function drawPowerCut(step: FailureStep): void {
   canvas.add('pulse', box, [lastBeat], fadeIn(LEAD))
   canvas.add('pulse/flat', box, flat, wipe('left', LEAD))
   addText(step, 'pulse/label', label, t('no-power'), { size: 24, fill: red }, fadeIn(LEAD))
-  addVisitors(step, true, fadeIn(SILENCE.start))
+  addVisitors(step, SILENCE.start)
 
-  const sign = getSquare([pod.x + pod.w / 2 + (canvas.isPortrait ? 70 : 0), machine.y - 22], 20)
+  const sign = getSquare([pod.x + pod.w / 2 + 70, machine.y - 22], 20)
   const strokes = `M${sign.x + 2} ${sign.y + 14}h36m0 12h-36m9 11l18 -34`
   canvas.add('mismatch', sign, [createPath(strokes, { stroke: red, width: 4.5 })], popIn(SILENCE.start + TRIP))
 
-  addSilenceLabel(step)
   addStopwatch(step, 'silence', stopwatch, {
     read: seconds => readSilence(step, seconds),
     seconds: [chart.previous, chart.now],

@@ -15,7 +15,10 @@ import {
   measureLabel,
 } from '../chart-builder.ts'
 import { CHANGE, fadeIn, LEAD, popIn, wipe } from '../motion-presets.ts'
+import { getRouteBox } from '../routes.ts'
 import { drawStopwatch } from '../stopwatch.ts'
+import { drawTraffic } from '../visitors.ts'
+import { addBalancer } from './balanced-traffic.ts'
 import { addText, formatSeconds } from './step.ts'
 
 interface Phase {
@@ -77,11 +80,15 @@ function listPhases({ chart, layout }: FailureStep): Phase[] {
 function drawTerm(step: FailureStep, { key, seconds, textColour }: Phase, box: Box): Shape[] {
   const value = formatSeconds(step, seconds)
   const style = { size: 62, weight: 750, fill: textColour }
-  const iconWidth = key === 'waiting' ? 76 : 0
-  const left = round(box.x + (box.w - measureLabel(value, style) + iconWidth) / 2)
+  // The first delay depends on when the last heartbeat was sent.
+  const about = key === 'unnoticed' ? step.t('about') : ''
+  const aboutStyle = { size: 26, weight: 700, fill: textColour, anchor: 'end' } as const
+  const prefixWidth = key === 'waiting' ? 76 : measureLabel(about, aboutStyle)
+  const left = round(box.x + (box.w - measureLabel(value, style) + prefixWidth) / 2)
 
   return [
-    ...(iconWidth ? drawStopwatch([left - 46, box.y + 44], 28) : []),
+    ...(key === 'waiting' ? drawStopwatch([left - 46, box.y + 44], 28) : []),
+    ...(about ? [createLabel(left - 8, box.y + 64, about, aboutStyle)] : []),
     createLabel(left, box.y + 64, value, style),
     centreLabel({ ...box, y: box.y + 78, h: 28 }, step.t(key), {
       size: 22,
@@ -124,7 +131,7 @@ function addVisitors(step: FailureStep, { key, box, start, duration }: Phase, la
     label.y + 27,
     t(isFailing ? 'unanswered' : 'others-answer'),
     {
-      size: 25,
+      size: 24,
       weight: 700,
       fill,
       maxWidth: label.w,
@@ -148,7 +155,7 @@ function drawEnd({ chart, t }: FailureStep, centre: Point, seconds: number): Sha
 
 export function drawTimeline(step: FailureStep): void {
   const { canvas, chart } = step
-  const { terms, plusSigns, bar, failedLabel, servedLabel } = step.layout.timeline
+  const { terms, plusSigns, bar, balancer, arrivals, failedLabel, servedLabel } = step.layout.timeline
   const phases = listPhases(step)
 
   for (const [index, phase] of phases.entries()) {
@@ -158,11 +165,14 @@ export function drawTimeline(step: FailureStep): void {
     if (index > 0)
       addText(step, `${key}/plus`, getSquare(plusSigns[index - 1]!, 20), '+', { size: 42, fill: soft }, fadeIn(start))
   }
+
+  canvas.add('arrivals', getRouteBox(arrivals), drawTraffic(arrivals), fadeIn(CHANGE))
+  addBalancer(step, balancer, fadeIn(CHANGE))
   addVisitors(step, phases[0]!, failedLabel)
   addVisitors(step, phases[1]!, servedLabel)
 
   const y = bar.y + bar.h / 2
-  const first: Point = [29, y]
+  const first: Point = [Math.max(29, bar.x - 33), y]
   const last: Point = [canvas.width - 29, y]
   canvas.add('first', getSquare(first, POD_RADIUS), drawEnd(step, first, 0), fadeIn(CHANGE))
   canvas.add('last', getSquare(last, POD_RADIUS), drawEnd(step, last, chart.previous), popIn(phases[2]!.start + CHANGE))

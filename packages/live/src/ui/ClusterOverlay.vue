@@ -1,11 +1,15 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { getDeckLanguage, useIsSlideActive, useNav, usePortrait, useSlideContext } from '#client/slide'
-import { LiveCluster, PortraitCluster } from '../lazy-components.ts'
-import { useInteractiveMode } from '../useInteractiveMode.ts'
+import { LiveCluster, PortraitCluster } from './lazy-components.ts'
+import { useInteractiveMode } from './useInteractiveMode.ts'
 
-/** Lets the T key show a real cluster over slide content that isn't a scene. */
-const props = defineProps<{ name: string }>()
+/** Lets the T key show a cluster over slide content that isn't a scene. */
+const props = defineProps<{
+  name: string
+  /** The scene step whose cluster opens, such as `node-lost/3`. */
+  step?: string
+}>()
 
 const { $renderContext } = useSlideContext()
 const { isPrintMode } = useNav()
@@ -15,10 +19,10 @@ const isOnScreen = computed(
 )
 const isPortrait = usePortrait(isOnScreen)
 const uiLanguage = getDeckLanguage()
-const { activeSession, leave, show } = useInteractiveMode(
+const { activeSession, leave, show, showShell } = useInteractiveMode(
   isOnScreen,
   props.name,
-  () => undefined,
+  () => props.step,
   () => ({ language: uiLanguage, isTall: isPortrait.value }),
 )
 </script>
@@ -26,13 +30,22 @@ const { activeSession, leave, show } = useInteractiveMode(
 <template>
   <PortraitCluster
     v-if="activeSession && isPortrait"
+    :key="activeSession.beginning"
     v-bind="activeSession"
     :language="uiLanguage"
     @back="leave"
     @show="show"
+    @shell="showShell"
   />
   <div v-else-if="activeSession" class="over-slide">
-    <LiveCluster v-bind="activeSession" :language="uiLanguage" @back="leave" @show="show" />
+    <LiveCluster
+      :key="activeSession.beginning"
+      v-bind="activeSession"
+      :language="uiLanguage"
+      @back="leave"
+      @show="show"
+      @shell="showShell"
+    />
   </div>
 </template>
 

@@ -197,24 +197,29 @@ onUnmounted(() => removeEventListener('keydown', handleKeydown))
     --article-width: clamp(300px, 27vw, 460px);
   }
 
-  .article-button {
+  /* It lies on any band or photo, so it has its own background. A class alone would lose to Slidev's button reset. */
+  body > .article-button {
     position: fixed;
     z-index: 2;
-    right: 10px;
+    right: 6px;
     top: calc(var(--site-header, 0px) + 10px);
     display: block;
-    padding: 4px 10px;
-    border: 0;
+    padding: 3px 6px;
+    border: 1px solid var(--line-strong);
     border-radius: var(--radius);
     background: var(--paper);
-    color: var(--ink-soft);
-    font: 500 14px/20px var(--font-sans);
+    color: var(--ink);
+    font: 560 14px/20px var(--font-sans);
     cursor: pointer;
   }
 
-  .article-button:is(:hover, :focus-visible) {
+  body > .article-button:is(:hover, :focus-visible) {
     background: var(--raised);
-    color: var(--ink);
+  }
+
+  /* Without its key, the button fits in the slide's margin, beside a scene's controls. */
+  .article-button:not(:hover, :focus-visible, [aria-expanded='true']) kbd {
+    display: none;
   }
 
   .article-button kbd {

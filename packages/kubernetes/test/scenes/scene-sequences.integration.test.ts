@@ -8,7 +8,7 @@ import { createScenesPlugin, getSceneModuleId } from '../../src/vite/scenes-plug
 describe('a scene that includes another', () => {
   it.each([
     ['node-lost', 'heartbeat', 'repaired'],
-    ['etcd-watch', 'opened', 'relisted'],
+    ['etcd-watch', 'polling', 'relisted'],
     ['rolling-update', 'wish', 'undone'],
     ['scheduler-unschedulable', 'full', 'takes'],
     ['first-visit', 'list', 'old-rule'],

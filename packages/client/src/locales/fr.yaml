@@ -1062,7 +1062,7 @@ site:
     text: Le site est injoignable. Les leçons sont enregistrées quand vous les ouvrez en ligne, mais pas leurs PDF.
     retry: Réessayer
     saved: Disponible hors ligne, sauf les PDF et les vidéos
-    saved-lessons: "Leçons disponibles hors ligne\u00A0: {saved} sur {count}"
+    saved-lessons: "Leçons disponibles hors ligne\u202F: {saved} sur {count}"
   not-found:
     title: Page introuvable
     text: Cette page a peut-être été renommée ou retirée, ou le lien est incomplet.

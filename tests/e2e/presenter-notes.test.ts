@@ -1,4 +1,4 @@
-import type { Route } from 'playwright-chromium'
+import { basename } from 'node:path'
 import { expect, onTestFinished } from 'vitest'
 import { test } from './fixtures.ts'
 import { presentArticle } from './present-article.ts'
@@ -11,19 +11,23 @@ test('loads the neighbours’ notes ahead, and never reports loading notes as mi
   const context = await chromium.newContext()
   onTestFinished(() => context.close().then(talk.end))
 
-  const held: Route[] = []
-  const listRequested = () => new Set(held.map(route => route.request().url().split('/').at(-1)))
-  await context.route('**/__slidev/slides/*', route => void held.push(route))
+  const requested = new Set<string>()
+  const server = Promise.withResolvers<void>()
+  await context.route('**/__slidev/slides/*', async route => {
+    requested.add(basename(route.request().url()))
+    await server.promise
+    await route.continue()
+  })
   const page = await context.newPage()
   await page.goto(talk.address('presenter/3'))
   const readNotes = async () => (await page.locator('.slidev-note').textContent({ timeout: 300_000 }))?.trim()
 
   expect(await readNotes()).toBe('')
-  await expect.poll(listRequested).toEqual(new Set(['2.json', '3.json', '4.json']))
-  for (const route of held) await route.continue()
+  await expect.poll(() => requested).toEqual(new Set(['2.json', '3.json', '4.json']))
+  server.resolve()
   await expect.poll(readNotes).toContain('Say Three.')
 
-  // Later requests stay unanswered.
   await page.keyboard.press('ArrowRight')
   await expect.poll(readNotes).toContain('Say Four.')
+  await expect.poll(() => requested).toContain('5.json')
 })

@@ -269,7 +269,7 @@ scene:
       scheduler: scheduler
       revision: révision {number}
       pod-created: '{pod} créé'
-      pod-bound: '{pod} : {node}'
+      pod-bound: '{pod} : {node}'
       no-node: sans nœud
       alt:
         polling: Et sans watch ? Le scheduler demande « Du nouveau ? » au serveur d’API, de plus en plus vite, et la réponse est toujours « Non. »

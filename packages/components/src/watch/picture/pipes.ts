@@ -16,14 +16,13 @@ const ENVELOPE = { w: 72, h: 52, gap: 6, flapDepth: 28, sealRadius: 20, sealDrop
 /** An envelope's scale as it leaves or enters a card. */
 const FOLDED = 0.3
 
+export function drawWalls({ x, y, w, h }: Box): Shape {
+  return createPath(`M${x} ${y}h${w}m0 ${h}h${-w}`, { stroke: API_COLOUR, width: 2, cap: 'butt' })
+}
+
 export function drawPipe(lane: Lane): Shape[] {
   const box = getLaneBox(lane, PIPE_HEIGHT)
-  const walls = `M${box.x} ${box.y}h${box.w}m0 ${box.h}h${-box.w}`
-
-  return [
-    fillBox(box, { r: 0, fill: getColour('kube-apiserver', 'soft') }),
-    createPath(walls, { stroke: API_COLOUR, width: 2, cap: 'butt' }),
-  ]
+  return [fillBox(box, { r: 0, fill: getColour('kube-apiserver', 'soft') }), drawWalls(box)]
 }
 
 /** The x coordinate at this distance before a lane's end. */

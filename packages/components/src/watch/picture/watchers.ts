@@ -24,6 +24,7 @@ import {
   drawEnvelope,
   drawFlow,
   drawPipe,
+  drawWalls,
   getEnvelopeBox,
   getRestingPoint,
   moveTo,
@@ -72,11 +73,13 @@ function drawOpening(context: WatchContext, watcher: Watcher, pipe: Lane, opened
   const motion: Motion = { ...fadeIn(openedAt + TRIP), replaces: [0, CHANGE], overlays: [awake] }
   canvas.add(watcher.id, box, drawWatcher(context, watcher, box, false), motion)
 
-  // The text follows the pipe's open end.
+  // The pipe is the request's line, and its text follows the open end.
   const request = canvas.messages.find(({ from }) => from === watcher.id)!
-  const textBox = getLaneBox(pipe, PIPE_HEIGHT)
+  const pipeBox = getLaneBox(pipe, PIPE_HEIGHT)
+  canvas.addMessage(request, pipeBox, { x: pipe.to }, [drawWalls(pipeBox)], wipe('left', openedAt))
+
   const trip = slideIn(REQUEST_DISTANCE, 0, openedAt + TRIP / 3, (2 * TRIP) / 3)
-  canvas.addMessage(request, textBox, { x: pipe.to }, [centreLabel(textBox, request.word!, CODE_STYLE)], trip)
+  canvas.add(`request/${watcher.id}`, pipeBox, [centreLabel(pipeBox, request.word!, CODE_STYLE)], trip)
 }
 
 /** A copy of the card leaves for the pipe's entrance, and travels to the watcher. */

@@ -51,6 +51,8 @@ it.each(['en', 'fr'] as const)(
   language => {
     const { frames, clusters } = playedNodeLost
     const cluster = deserializeSimulation(clusters[2]!)
+    // The Deployment's card changes once all five pods run, and they need the room.
+    kubectl(cluster, { method: 'DELETE', path: '/api/v1/namespaces/other-teams/pods?gracePeriodSeconds=0' })
     const viewState = createViewState(cluster, frames[2])
     const render = createClusterRenderer(frames, createTranslator(language, readMessages(language)), false)
     kubectl(cluster, {

@@ -5,6 +5,7 @@ import { gzipSync } from 'node:zlib'
 import { expect, it, onTestFinished } from 'vitest'
 import { checkpoint, deserializeSimulation } from '#cluster/checkpoint'
 import { readMessages } from '../../../packages/client/src/locales/read.ts'
+import { advanceRun } from '../../../packages/live/src/cluster-run.ts'
 import { createClusterHost } from '../../../packages/live/src/ui/host.ts'
 import { playWithCheckpoints } from '../../../packages/scenes/src/frames/play.ts'
 import { jars, shop } from '../../../talk/components/illustrations/node-jars/story.ts'
@@ -42,7 +43,12 @@ function createWindow() {
     return output.join('\n')
   }
 
-  return { ask, type }
+  function wait(seconds: number): void {
+    const { run } = host.driver()!
+    advanceRun(run, run.cluster.now + seconds * 1_000)
+  }
+
+  return { ask, type, wait }
 }
 
 /** As the T key does. */
@@ -80,9 +86,9 @@ it('has the nodes that the earlier slides draw', async () => {
 })
 
 it('has room for only one more pod once node-2 is lost', async () => {
-  const { type } = await openStep(nodeSilent, 4)
+  const { type, wait } = await openStep(nodeSilent, 4)
   await type('kubectl scale deploy web --replicas=5')
-  await type('sleep 5')
+  wait(5)
   const pods = await type('kubectl get pods -o wide')
 
   expect(findRow(pods, 'node-3')).toBeUndefined()
@@ -91,8 +97,8 @@ it('has room for only one more pod once node-2 is lost', async () => {
 })
 
 it('keeps node-2 and B, because the machine is only switched off', async () => {
-  const { type } = await openStep(nodeLost, 5)
-  await type('sleep 120')
+  const { type, wait } = await openStep(nodeLost, 5)
+  wait(120)
 
   expect(await type('kubectl get node node-2')).toContain('NotReady')
   expect(await type('kubectl get pod B')).toContain('Terminating')
@@ -120,9 +126,9 @@ it.each([
   ['node-silent', nodeSilent, 0],
   ['node-lost', nodeLost, 5],
 ])('shares %s in a link that is short enough for a QR code', async (_, scene, step) => {
-  const { ask, type } = await openStep(scene, step)
+  const { ask, type, wait } = await openStep(scene, step)
   await type('kubectl scale deploy web --replicas=2')
-  await type('sleep 5')
+  wait(5)
   const link = (await ask('link', true)) as string
   expect(link.length).toBeLessThan(1_500)
 

@@ -115,7 +115,11 @@ async function exportEditedDeck(clone: string, deck: string) {
   expect(readText(clone, 'slides.md')).toBe(deck)
   const warnings = stderr.match(/^.*warning: .*/gm) ?? []
   const [changed, others] = [true, false].map(is => warnings.filter(line => line.includes('the picture of') === is))
-  expect.soft(others).toEqual([expect.stringContaining('slides.md: edited by hand, so Podium uses it')])
+  expect.soft(others.toSorted()).toEqual([
+    expect.stringContaining('slides.md: edited by hand, so Podium uses it'),
+    // The closing slide had two steps.
+    expect.stringContaining('the picture ends at step 1'),
+  ])
   expect.soft(changed).toHaveLength(deck.match(RE_REDRAWN_TAG)!.length)
 
   const pdf = await readPdf(readFileSync(join(clone, 'dist/slides.en.pdf')))
@@ -159,6 +163,6 @@ it.runIf(isFullRun)(
     const [scheduler, watch] = slides.slice(-2).map(({ index }) => getSlidePages(pdf, index).join(' '))
     expect.soft(scheduler).toContain('large')
     expect.soft(scheduler).toMatch(/3\sCPUs/)
-    expect.soft(watch).toContain('révision')
+    expect.soft(watch).toContain('Chacun demande une fois')
   },
 )

@@ -92,7 +92,7 @@ describe('in the article', () => {
     ['a section', (text: string) => text.replace('{#first-visit}\n', '$&\n<!-- slide: hide -->\n')],
   ])('recognizes %s that was hidden in 0.14.0, and is reworded', (_, hide) => {
     const write = (title: string, text: string) =>
-      `${UPGRADED}## ${title} {#first-visit}\n\n${text}\n\nDespite its name, kube-proxy doesn’t forward packets itself.\n`
+      `${UPGRADED}## ${title} {#first-visit}\n\n${text}\n\nDespite its name, kube-proxy doesn’t forward packets itself.\n\n%% Ask Ada. %%\n`
     const previous = hide(write('Kernel rules', 'The choice is random, so the pods’ shares are uneven.'))
     const reworded = write('A wheel', 'The choice is random. Visitors come in through a NodePort.')
 

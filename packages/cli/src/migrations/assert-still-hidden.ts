@@ -75,8 +75,11 @@ function findLostMarkers(sections: Section[], deck: Deck, hidden: HiddenText[], 
 
   const formerSlides = deck.slides.filter(slide => base.slides.has(getSlideId(slide)))
 
+  const findAlias = (line: number) => formerSlides.findLast(({ source }) => source.first <= line)?.alias
+  const isNewlyHidden = ({ line, words }: Line) => !base.hidden.has(hashHiddenWords(findAlias(line), words))
+
   function wasHidden({ line, words }: Line): boolean {
-    const alias = formerSlides.findLast(({ source }) => source.first <= line)?.alias
+    const alias = findAlias(line)
     const spans = [...lost.values()].includes(getSlideId({ alias })) ? listSpans(words) : [words]
     const wasInHiddenSection = words.length >= MIN_WORDS && lost.has(hashHiddenWords(undefined, words))
     return wasInHiddenSection || spans.some(span => lost.has(hashHiddenWords(alias, span)))
@@ -87,8 +90,8 @@ function findLostMarkers(sections: Section[], deck: Deck, hidden: HiddenText[], 
     const checksums = [migrations.listParagraphChecksums, migrations.listRewordedChecksums].flatMap(
       list => list?.(id) ?? [],
     )
-    const formerlyHidden = checksums.filter(checksum => base.hidden.has(checksum))
-    const found = formerlyHidden.length > hiddenLines.length ? publicLines[0] : publicLines.find(wasHidden)
+    const lostCount = checksums.filter(checksum => lost.has(checksum)).length
+    const found = lostCount > hiddenLines.filter(isNewlyHidden).length ? publicLines[0] : publicLines.find(wasHidden)
 
     const message = `${id} publishes text that you hid before the upgrade. Hide it again. ${HOW_TO_PUBLISH}`
     return found ? { line: found.line, message } : []

@@ -91,6 +91,8 @@ it('keeps the components apart in French', () => {
 
   expect(badges).toHaveLength(content.actors.length)
   expect(Math.min(...gaps)).toBeGreaterThanOrEqual(6)
+  // “serveur d’API”, the longest of the control plane's switches, ends there.
+  expect(parts.find(({ id }) => id === 'gpu-1')!.x).toBeGreaterThan(144)
 })
 
 it.each([etcdWatch, schedulerDecision, nodeSilent, nodeLost] as Scene[])(

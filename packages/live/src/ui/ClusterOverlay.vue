@@ -55,6 +55,8 @@ const { activeSession, leave, show, showShell } = useInteractiveMode(
   z-index: 1;
   inset: 0 -16px;
   padding: 0 16px;
-  background: var(--paper);
+
+  /* The top 2 px may overlap a chapter opener's band. */
+  background: linear-gradient(transparent 2px, var(--paper) 2px);
 }
 </style>

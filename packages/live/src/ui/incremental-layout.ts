@@ -19,6 +19,10 @@ import { VIEW_SIZE } from '#scenes/size'
 /** In px. */
 const CARD_GAP = 6
 const MIN_CARD_WIDTH = 118
+/** The control plane's switches, left of the nodes, are this wide in French. */
+const SWITCHES_WIDTH = 148
+/** A node's name and its switch. */
+const MIN_NODE_PITCH = 118
 
 /** Kinds whose cards are dropped first when space runs out. */
 const RE_LOW_PRIORITY = /^(?:Service|EndpointSlice|Node)\//
@@ -63,6 +67,12 @@ function findFreeSlot(
     .sort((a, b) => Math.abs(a - idealX) - Math.abs(b - idealX))[0]
 }
 
+/** Narrows the nodes to keep them clear of the control plane's switches, as long as their names fit. */
+function fitPitch(pitch: number, nodeCount: number): number {
+  const available = (VIEW_SIZE.width - CARD_GAP - SWITCHES_WIDTH) / nodeCount
+  return Math.min(pitch, Math.max(MIN_NODE_PITCH, available))
+}
+
 /** Adds new nodes on the left. If they don't fit, all nodes are laid out again. */
 function placeNodes(layout: SceneLayout, frame: LocalizedFrame): SceneLayout['nodes'] {
   const { nodes = [] } = frame
@@ -84,7 +94,7 @@ function placeNodes(layout: SceneLayout, frame: LocalizedFrame): SceneLayout['no
             ],
           },
         ],
-        { ...layout.stage.node, pitch },
+        { ...layout.stage.node, pitch: fitPitch(pitch, nodes.length) },
       )
     }
     boxes.set(id, { x: left, y: top, w: width, h: bottom - top })

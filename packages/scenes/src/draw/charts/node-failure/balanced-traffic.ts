@@ -33,26 +33,28 @@ function addDirectLane(step: FailureStep, motion?: Motion): void {
 }
 
 /** The wheel is turned so that the pod's slice faces its lane. */
-function addOtherNodes(step: FailureStep): void {
+function addOtherNodes(step: FailureStep, failure?: Motion): void {
   const { canvas, chart, t } = step
   const { detour, wheel, wheelLabel } = step.layout.visitors
   const first = chart.backends.indexOf(chart.pod) - (canvas.isPortrait ? 2 : 0)
   const names = chart.backends.map((_, index) => chart.backends.at((first + index) % chart.backends.length)!)
 
   canvas.add('detour', getRouteBox(detour), drawTraffic(detour))
-  canvas.add('detour/wheel', wheel, drawWheel(getCentre(wheel), wheel.w / 2, names))
+  const options = failure && { failed: names.indexOf(chart.pod) }
+  canvas.add('detour/wheel', wheel, drawWheel(getCentre(wheel), wheel.w / 2, names, options), failure)
   addText(step, 'detour/label', wheelLabel, t('other-nodes'), { size: 20, fill: getColour('kube-proxy') })
 }
 
-function addForwardedLane(step: FailureStep, isFailing: boolean, motion?: Motion): void {
+function addForwardedLane(step: FailureStep, failure?: Motion): void {
+  const isFailing = failure !== undefined
   const { forwarded, forwardedHead, forwardedEnd, outcome } = step.layout.visitors
   const fill = isFailing ? red : served
   const drawBadge = isFailing ? createCross : drawSuccessBadge
   const lane = [drawTraffic(forwarded, fill), drawRoute(forwardedHead, fill), drawBadge(...forwardedEnd, BADGE_RADIUS)]
   const style = { size: step.canvas.isPortrait ? 19 : 23, fill }
 
-  step.canvas.add('visitors', getRouteBox(forwarded), lane, motion)
-  addText(step, 'visitors/label', outcome, step.t(isFailing ? 'unanswered' : 'answered'), style, motion)
+  step.canvas.add('visitors', getRouteBox(forwarded), lane, failure)
+  addText(step, 'visitors/label', outcome, step.t(isFailing ? 'unanswered' : 'answered'), style, failure)
 }
 
 /** `failsAt` is when the pod stops answering, in ms. The health check notices a little later. */
@@ -60,11 +62,12 @@ export function addVisitors(step: FailureStep, failsAt?: number): void {
   const { canvas, chart, t } = step
   const { label, arrivals, balancer } = step.layout.visitors
   const isFailing = failsAt !== undefined
+  const failure = isFailing ? fadeIn(failsAt) : undefined
 
   addText(step, 'arrivals/name', label, t('visitors'), { size: 21, fill: soft })
   canvas.add('arrivals', getRouteBox(arrivals), drawTraffic(arrivals))
   addDirectLane(step, isFailing ? fadeIn(failsAt + TRIP) : undefined)
-  addForwardedLane(step, isFailing, isFailing ? fadeIn(failsAt) : undefined)
-  addOtherNodes(step)
+  addForwardedLane(step, failure)
+  addOtherNodes(step, failure)
   addBalancer(step, balancer, undefined, chart.balancer.address)
 }

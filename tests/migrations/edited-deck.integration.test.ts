@@ -116,9 +116,9 @@ async function exportEditedDeck(clone: string, deck: string) {
   const warnings = stderr.match(/^.*warning: .*/gm) ?? []
   const [changed, others] = [true, false].map(is => warnings.filter(line => line.includes('the picture of') === is))
   expect.soft(others.toSorted()).toEqual([
-    expect.stringContaining('slides.md: edited by hand, so Podium uses it'),
     // The closing slide had two steps.
     expect.stringContaining('the picture ends at step 1'),
+    expect.stringContaining('slides.md: edited by hand, so Podium uses it'),
   ])
   expect.soft(changed).toHaveLength(deck.match(RE_REDRAWN_TAG)!.length)
 

@@ -51,7 +51,9 @@ export function drawWheel(
 
     return [
       createPath(slice, { fill: getSliceFill(index, options), stroke: colour, width: radius > SMALL_RADIUS ? 3 : 2 }),
-      ...(label ? [createLabel(x, y + 0.36 * style.size, label, style)] : []),
+      ...(label
+        ? [createLabel(x, y + 0.36 * style.size, label, index === options.failed ? { ...style, fill: paper } : style)]
+        : []),
     ]
   })
 }

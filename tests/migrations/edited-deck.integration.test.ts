@@ -115,7 +115,7 @@ async function exportEditedDeck(clone: string, deck: string) {
   expect(readText(clone, 'slides.md')).toBe(deck)
   const warnings = stderr.match(/^.*warning: .*/gm) ?? []
   const [changed, others] = [true, false].map(is => warnings.filter(line => line.includes('the picture of') === is))
-  expect.soft(others.toSorted()).toEqual([
+  expect.soft(others!.toSorted()).toEqual([
     // The closing slide had two steps.
     expect.stringContaining('the picture ends at step 1'),
     expect.stringContaining('slides.md: edited by hand, so Podium uses it'),

@@ -20,7 +20,7 @@ import {
   red,
   served,
 } from '#kubernetes/drawing'
-import { drawDisc, drawName } from './component-shapes.ts'
+import { drawName } from './component-shapes.ts'
 import { drawIcon } from './icons.ts'
 import {
   drawBed,
@@ -50,9 +50,9 @@ const LANDSCAPE_LAYOUT = {
   name: [84, 131] as Point,
   bed: [84, 102] as Point,
   you: [84, 131] as Point,
-  time: [-90, 24] as Point,
-  goal: [-90, 72] as Point,
-  pods: [-90, 128] as Point,
+  time: [-90, 30] as Point,
+  goal: [-90, 73] as Point,
+  pods: [-90, 123] as Point,
 }
 const PORTRAIT_LAYOUT: typeof LANDSCAPE_LAYOUT = {
   walls: { x: 8, y: 18, w: 578, h: 597 },
@@ -75,7 +75,7 @@ type AnswerContext = typeof LANDSCAPE_LAYOUT & { t: MessageFormatter }
 
 const GAP = 9
 const ROBOT_SIZE = 70
-const POD = { radius: 22, pitch: 44 }
+const POD = { radius: 20, pitch: 41 }
 /** A window waits this many turns for its neighbour, so that the eye can follow. */
 const TURNS_PER_WINDOW = 1.5
 const WAITING_OPACITY = 0.55
@@ -165,24 +165,22 @@ function drawShift(shift: number, context: AnswerContext): IllustrationPart[] {
   return [createPart(`shift-${id}`, heading), createPart(`pods-${id}`, pods, { turn: getTurn(loops.length) })]
 }
 
-/** Marks the windows of the controllers, and names their program on the roof. */
+/** Frames the windows of the controllers, below a sign that is only as wide as they are. */
 function drawManager(context: AnswerContext): IllustrationPart {
-  const { walls } = context
   const fill = getColour(MANAGER)
-  const onFill = getColour(MANAGER, 'on')
+  const windows = NIGHT_LOOPS.filter(({ face }) => 'job' in face).map(({ window }) => getWindowBox(window, context))
+  const frames = windows.map(({ x, y, w, h }) =>
+    createRect(x - GAP / 2, y - GAP / 2, w + GAP, h + GAP, { r: 8, stroke: fill, width: GAP }),
+  )
 
-  const badges = NIGHT_LOOPS.filter(({ face }) => 'job' in face).map(({ window }) => {
-    const [x, y] = locate(getWindowBox(window, context), [20, 20])
-    return [drawDisc([x, y], 15, fill), createSymbol(MANAGER, x - 10, y - 10, 20, onFill)]
-  })
-
-  const x = walls.x + walls.w / 2
-  const y = walls.y - ROOF_HEIGHT
+  const x = context.walls.x
+  const y = context.walls.y - ROOF_HEIGHT
+  const w = 2 * context.window.w + 3 * GAP
   const sign = [
-    createRect(x - 165, y, 330, ROOF_HEIGHT, { r: 0, fill }),
-    drawName(MANAGER, [x, y + ROOF_HEIGHT / 2 - 1], MANAGER, onFill, 21),
+    createRect(x, y, w, ROOF_HEIGHT + GAP, { r: 0, fill }),
+    drawName(MANAGER, [x + w / 2, y + (ROOF_HEIGHT + GAP) / 2 - 1], MANAGER, getColour(MANAGER, 'on'), 23),
   ]
-  return createPart('manager', [...badges, ...sign], { turn: getTurn(WINDOWS_PER_FLOOR + 1) })
+  return createPart('manager', [...frames, ...sign], { turn: getTurn(WINDOWS_PER_FLOOR + 1) })
 }
 
 function describeShift(shift: number, t: MessageFormatter): string {

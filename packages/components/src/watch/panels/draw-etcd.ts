@@ -5,9 +5,9 @@ import type { Card } from './layout.ts'
 import { sum } from '#compiler/sum'
 import { createBox, createLabel, fillBox, measureLabel } from '#scenes/charts'
 import { createSymbol, getColour, ink, paper, raised, red, soft } from '#scenes/shapes'
-import { countLines, drawFittedText, LINE_HEIGHT, MIN_SIZE } from './text.ts'
 import { drawWindow, getBaseline } from './draw-window.ts'
 import { CARD_SPACING, GAP, measureCard, TITLE_HEIGHT } from './sizes.ts'
+import { countLines, drawFittedText, LINE_HEIGHT, MIN_SIZE } from './text.ts'
 
 export interface CardLayout {
   card: Card

@@ -4,7 +4,6 @@ import type { Box, Motion, Shape } from '#scenes/shapes'
 import type { Panel, PanelLayout, Row } from './layout.ts'
 import { createBox, createLabel, fillBox, HIGHLIGHT, measureLabel } from '#scenes/charts'
 import { apiServerFill, createPath, getColour, ink, paper, red, soft } from '#scenes/shapes'
-import { drawFittedText, MIN_SIZE } from './text.ts'
 import { drawWindow, getBaseline } from './draw-window.ts'
 import { PANEL_PADDING, TITLE_HEIGHT } from './sizes.ts'
 import {
@@ -17,6 +16,7 @@ import {
   LABEL_STYLE,
   namesObjects,
 } from './table-layout.ts'
+import { drawFittedText, MIN_SIZE } from './text.ts'
 
 export interface RowLayout {
   row: Row

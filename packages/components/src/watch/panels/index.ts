@@ -6,12 +6,12 @@ import type { Card, PanelsChart, PanelsLayout, Row } from './layout.ts'
 import type { Beat } from './timing.ts'
 import { centreLabel, createLabel, fadeIn, fillBox, LEAD, morph } from '#scenes/charts'
 import { apiServerFill, createCross, getColour, ink, paper, splitInTwoLines } from '#scenes/shapes'
-import { drawFittedText, MIN_SIZE } from './text.ts'
 import { API_TITLE_HEIGHT, drawArrows } from './draw-arrows.ts'
 import { drawEtcd, formatRevisions, layOutCards, selectFittingCards } from './draw-etcd.ts'
 import { drawPanel, layOutRows } from './draw-panel.ts'
 import { drawWindow } from './draw-window.ts'
 import { layOutPanels } from './layout.ts'
+import { drawFittedText, MIN_SIZE } from './text.ts'
 import { findBeat, planBeats } from './timing.ts'
 
 /** Earlier rows and cards make room before anything else moves. */

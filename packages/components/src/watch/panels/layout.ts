@@ -6,7 +6,6 @@ import type { TableLayout } from './table-layout.ts'
 import { sum } from '#compiler/sum'
 import { createBox } from '#scenes/charts'
 import { VIEW_SIZE } from '#scenes/size'
-import { countLines as countTextLines } from './text.ts'
 import { isRequiredCard, measureCardsHeight, measureCardWidth } from './draw-etcd.ts'
 import {
   BANNER_HEIGHT,
@@ -19,6 +18,7 @@ import {
   PANEL_PADDING,
 } from './sizes.ts'
 import { chooseStyle, countPhoneLines, INDENT, layOutTable, measureTable } from './table-layout.ts'
+import { countLines as countTextLines } from './text.ts'
 
 export type PanelsChart = Localized<WatchPanelsChart>
 export type Panel = PanelsChart['panels'][number]

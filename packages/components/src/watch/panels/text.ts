@@ -53,11 +53,6 @@ export function countLines(text: string | undefined, width: number, style: Label
   return text ? wrapParagraph({ text, style: { ...style, size: MIN_SIZE } }, width).length : 0
 }
 
-/** At the smallest size. */
-export function fitsLine(text: string, width: number, style: LabelStyle): boolean {
-  return measureLabel(text, { ...style, size: MIN_SIZE }) <= width
-}
-
 /** Draws paragraphs in the vertical middle of a box, wrapped and shrunk as needed. */
 export function drawFittedText(box: Box, paragraphs: readonly Paragraph[]): Shape[] {
   const { size, lines } = fitLines(paragraphs, box)

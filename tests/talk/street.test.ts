@@ -96,8 +96,15 @@ it('names kube-controller-manager only in the answer’s last step, and marks it
   const shapes = steps[2]!.parts.find(({ id }) => id === 'manager')!.shapes.flat()
 
   expect(steps.findIndex(({ parts }) => readText(...parts).includes('kube-controller-manager'))).toBe(2)
-  // The fifth symbol is on the roof.
-  expect(shapes.filter(shape => shape.is === 'symbol')).toHaveLength(5)
+
+  const walls = shapes.filter(shape => shape.is === 'box')
+  const isMarked = ({ x, y }: { x: number; y: number }) =>
+    walls.some(wall => x > wall.x && x < wall.x + wall.w && y > wall.y && y < wall.y + wall.h)
+  const marked = steps[2]!.parts.filter(part => part.id.startsWith('loop-') && listTexts(part).every(isMarked))
+
+  expect(marked.map(part => readText(part))).toEqual(
+    WINDOWS.flatMap(([text]) => (text.endsWith('controller') ? text : [])),
+  )
 })
 
 it.each(['question', 'answer'])('has your bed in the top right window of the %s', view => {

@@ -27,6 +27,7 @@ import {
   drawDarkWindow,
   drawHouse,
   drawLitWindow,
+  drawRoof,
   drawStranger,
   NIGHT_LOOPS,
   ROOF_HEIGHT,
@@ -50,9 +51,9 @@ const LANDSCAPE_LAYOUT = {
   name: [84, 131] as Point,
   bed: [84, 102] as Point,
   you: [84, 131] as Point,
-  time: [-90, 30] as Point,
+  time: [-90, 26] as Point,
   goal: [-90, 73] as Point,
-  pods: [-90, 123] as Point,
+  pods: [-90, 127] as Point,
 }
 const PORTRAIT_LAYOUT: typeof LANDSCAPE_LAYOUT = {
   walls: { x: 8, y: 18, w: 578, h: 597 },
@@ -165,22 +166,17 @@ function drawShift(shift: number, context: AnswerContext): IllustrationPart[] {
   return [createPart(`shift-${id}`, heading), createPart(`pods-${id}`, pods, { turn: getTurn(loops.length) })]
 }
 
-/** Frames the windows of the controllers, below a sign that is only as wide as they are. */
+/** Paints the wall behind the controllers' windows, and names their program on the roof above them. */
 function drawManager(context: AnswerContext): IllustrationPart {
+  const { walls, window } = context
   const fill = getColour(MANAGER)
-  const windows = NIGHT_LOOPS.filter(({ face }) => 'job' in face).map(({ window }) => getWindowBox(window, context))
-  const frames = windows.map(({ x, y, w, h }) =>
-    createRect(x - GAP / 2, y - GAP / 2, w + GAP, h + GAP, { r: 8, stroke: fill, width: GAP }),
-  )
+  const boxes = NIGHT_LOOPS.filter(({ face }) => 'job' in face).map(loop => getWindowBox(loop.window, context))
+  const wall = boxes.map(({ x, y, w, h }) => createRect(x - GAP, y - GAP, w + 2 * GAP, h + 2 * GAP, { r: 0, fill }))
 
-  const x = context.walls.x
-  const y = context.walls.y - ROOF_HEIGHT
-  const w = 2 * context.window.w + 3 * GAP
-  const sign = [
-    createRect(x, y, w, ROOF_HEIGHT + GAP, { r: 0, fill }),
-    drawName(MANAGER, [x + w / 2, y + (ROOF_HEIGHT + GAP) / 2 - 1], MANAGER, getColour(MANAGER, 'on'), 23),
-  ]
-  return createPart('manager', [...frames, ...sign], { turn: getTurn(WINDOWS_PER_FLOOR + 1) })
+  const width = 2 * window.w + 3 * GAP
+  const name = drawName(MANAGER, [walls.x + width / 2, walls.y - 14], MANAGER, getColour(MANAGER, 'on'), 23)
+
+  return createPart('manager', [...wall, drawRoof(walls, fill, width), name], { turn: getTurn(WINDOWS_PER_FLOOR + 1) })
 }
 
 function describeShift(shift: number, t: MessageFormatter): string {
@@ -202,9 +198,9 @@ export function drawNightAnswer(language: Language, isPortrait = false): Illustr
     return {
       parts: [
         house,
+        ...(step === SHIFTS.length ? [drawManager(context)] : []),
         ...NIGHT_LOOPS.flatMap(loop => drawLoopWindow(loop, step, context)),
         ...shifts.flatMap(shift => drawShift(shift, context)),
-        ...(step === SHIFTS.length ? [drawManager(context)] : []),
       ],
       altText: [t('answer.house'), ...shifts.map(shift => describeShift(shift, t))].join(' '),
     }

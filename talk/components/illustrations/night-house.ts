@@ -43,11 +43,12 @@ export const ROOF_HEIGHT = 32
 /** How far the roof extends beyond the walls, and how far each of its slopes runs. */
 const ROOF = { overhang: 14, slope: 44 }
 
-export function drawRoof({ x, y, w }: Box, fill: string): Shape {
+/** With `width`, only the roof above that much of the walls, from the left. */
+export function drawRoof({ x, y, w }: Box, fill: string, width: number = w): Shape {
   const { overhang, slope } = ROOF
-  const ridge = w + 2 * (overhang - slope)
+  const right = width < w ? `H${x + width}V${y}` : `H${x + w + overhang - slope}l${slope} ${ROOF_HEIGHT}`
 
-  return createPath(`M${x - overhang} ${y}l${slope} ${-ROOF_HEIGHT}h${ridge}l${slope} ${ROOF_HEIGHT}z`, { fill })
+  return createPath(`M${x - overhang} ${y}l${slope} ${-ROOF_HEIGHT}${right}z`, { fill })
 }
 
 export function drawHouse(walls: Box): Shape[] {

@@ -33,7 +33,7 @@ const CURVES = { pitch: 3, gap: 3 }
 const ROUTE = { drop: 46, bendWidth: 120, segments: 16, padding: 18 }
 const ROUTE_ARROW = { shaftWidth: 9, headLength: 22, headHalfWidth: 17 }
 const COUNTER = { left: 18, w: 200, h: 84, rise: 60, baseline: 46, unitBaseline: 77 }
-const ETCD_COUNTER = { h: 124, rise: 74, baseline: 42, lineHeight: 22, firstLine: 72 }
+const ETCD_COUNTER = { h: 124, rise: 74, baseline: 52, lineHeight: 21, firstLine: 79 }
 const COUNTER_STYLE = { size: 60, weight: 700 }
 /** The counter starts with the kubelets of the previous steps. */
 const INITIAL_COUNT = 2

@@ -23,14 +23,15 @@ export interface ChainLayout {
 
 const LANDSCAPE: ChainLayout = {
   board: createBox(2, 36, 410, 328),
-  writers: [47, 110, 173, 236, 299].map(y => createBox(532, y, 196, 54)),
+  // The kubelets leave room for their nodes.
+  writers: [...[47, 110, 173, 236].map(y => createBox(562, y, 196, 54)), createBox(562, 299, 162, 54)],
   padding: 11,
   podGap: 10,
   fontSize: 23,
   pendingFontSize: 21,
-  bracket: createBox(736, 111, 10, 115),
-  managerName: createBox(754, 132, 114, 72),
-  jars: createBox(739, 309, 128, 43),
+  bracket: createBox(763, 111, 6, 115),
+  managerName: createBox(775, 135, 93, 66),
+  jars: createBox(735, 305, 132, 47),
 }
 
 const PORTRAIT: ChainLayout = {

@@ -14,7 +14,7 @@ import { getReplayStart, LINKS, NOTIFIED, ROWS, STARTED } from './step.ts'
 const MANAGER = 'kube-controller-manager'
 const RE_AFTER_HYPHEN = /(?<=-)/
 /** In px. */
-const JAR = { gap: 7, wall: 2.5, podRadius: 18, labelHeight: 34 }
+const JAR = { gap: 7, wall: 2.5, podRadius: 18, labelHeight: 34, labelInset: 28 }
 
 function getState({ chart, activeRow }: ChainStep, row: number): LoopState {
   if (row === activeRow || chart.stage === 'summary') return 'acting'
@@ -36,25 +36,35 @@ function addWriter(step: ChainStep, writer: Writer, row: number): void {
   canvas.add(writer, box, shapes, getWakeMotion(step, row))
 }
 
+/** It appears with its first controller. */
 function addManager({ canvas, layout, activeRow }: ChainStep): void {
-  const isIdle = activeRow < ROWS.replicaSet
-  const colour = getColour(MANAGER)
+  if (activeRow < ROWS.replicaSet) return
+
+  const fill = getColour(MANAGER)
   const motion = fadeIn(NOTIFIED)
 
   const { x, y, w, h } = layout.bracket
-  const bracket = createPath(`M${x} ${y}h${w}v${h}h${-w}`, { stroke: isIdle ? edge : colour, width: 3 })
-  canvas.add('manager/bracket', layout.bracket, [bracket], !isIdle && motion)
+  const bracket = createPath(`M${x} ${y}h${w}v${h}h${-w}`, { stroke: fill, width: 2 })
+  canvas.add('manager/bracket', layout.bracket, [bracket], motion)
 
   const box = layout.managerName
   const words = MANAGER.split(RE_AFTER_HYPHEN)
-  const style = { weight: 650, fill: isIdle ? soft : colour }
+  const style = { size: 18, weight: 600, fill }
   const name = words.map((word, line) => createLabel(box.x, box.y + ((line + 0.8) * box.h) / words.length, word, style))
-  canvas.add('manager/name', box, name, !isIdle && motion)
+  canvas.add('manager/name', box, name, motion)
 }
 
-function addJars({ canvas, layout }: ChainStep): void {
+/** They appear once the pods' cards name them. */
+function addJars({ canvas, layout, activeRow }: ChainStep): void {
+  if (activeRow < ROWS.node) return
+
   const nodes = canvas.frame.nodes ?? []
-  const label = createBox(layout.jars.x, layout.jars.y - JAR.labelHeight, layout.jars.w, JAR.labelHeight)
+  const label = createBox(
+    layout.jars.x + JAR.labelInset,
+    layout.jars.y - JAR.labelHeight,
+    layout.jars.w - 2 * JAR.labelInset,
+    JAR.labelHeight,
+  )
   canvas.add('nodes', label, [centreLabel(label, canvas.t('chain.nodes'), { weight: 600, fill: soft })])
 
   nodes.forEach(({ id, pods: [pod] = [] }, index) => {

@@ -243,11 +243,11 @@ it('gives the load balancer the address that the simulator’s cloud does', () =
 })
 
 it('keeps the load balancer while the control plane is down, and fails visitors only once a node is lost', () => {
-  expect(listShownLabels('ControlPlaneOutage', ['load balancer', '67%'])).toEqual([
+  expect(listShownLabels('ControlPlaneOutage', ['load balancer', '~67%'])).toEqual([
     ['load balancer'],
     ['load balancer'],
     ['load balancer'],
-    ['load balancer', '67%'],
+    ['load balancer', '~67%'],
   ])
 })
 

@@ -115,6 +115,16 @@ describe.each(decksToTest)('the site in $language', ({ language, entry }) => {
       await page.locator('.article-text').getByText(excerpt!).waitFor()
       await page.locator('.article-button').click()
       await expect.poll(async () => (await getBox(page, '#slide-content')).width).toBeGreaterThan(canvas.width)
+
+      // The button can lie on a coloured band, so it needs its own background, also without the pointer.
+      await page.mouse.move(0, 400)
+      await page.locator('.article-button').blur()
+      const style = await page.locator('.article-button').evaluate(button => {
+        const { color, backgroundColor, borderTopWidth } = getComputedStyle(button)
+        return [color, backgroundColor, borderTopWidth]
+      })
+      const opaque = expect.stringMatching(/^rgb\(/)
+      expect(style).toEqual([opaque, opaque, '1px'])
     })
     const scripts = await readdir(join(site.folder(), language, 'assets'))
     const written = await Promise.all(

@@ -175,19 +175,6 @@ describe('a site with notes and a PDF', () => {
     expect(pages).toEqual([expect.stringContaining(`${siteWithNotes.url}slides.pdf`)])
   })
 
-  it.each(['light', 'dark'] as const)('gives the Text button its own background in %s mode', async colorScheme => {
-    const page = await openPage(`${siteWithNotes.url}#/2`)
-    await page.emulateMedia({ colorScheme })
-
-    const readStyle = () =>
-      page.locator('.article-button').evaluate(button => {
-        const { color, backgroundColor, borderTopWidth } = getComputedStyle(button)
-        return [color, backgroundColor, borderTopWidth]
-      })
-    const opaque = expect.stringMatching(/^rgb\(/)
-    await expect.poll(readStyle).toEqual([opaque, opaque, '1px'])
-  })
-
   it('uncovers a page that has no current slide', async () => {
     const page = await openPage(`${siteWithNotes.url}#/notes`)
 

@@ -7,7 +7,7 @@ import { normalizePdfText } from '../../packages/cli/src/export/pdf/read-pdf.ts'
 import { readPdf } from '../../packages/cli/test/read-pdf.ts'
 import { getPageCounter } from '../../packages/client/src/slide/page-counter.ts'
 import { getBuiltSite } from './built-site.ts'
-import { decksToTest, listPrintedTimes, readSourceSlides } from './source-slides.ts'
+import { decksToTest, readSourceSlides } from './source-slides.ts'
 
 /** A CSS pixel in points. */
 const PT_PER_PX = 0.75
@@ -69,9 +69,7 @@ describe.each(decksToTest)('the PDF in $language', ({ language, entry }) => {
   })
 
   it('shows the time of each page’s step in the footer', async () => {
-    // Pages number only the steps that are printed.
-    const clocks = new Map<number, string[]>()
-    for (const slide of await readSourceSlides(entry)) clocks.set(slide.number, await listPrintedTimes(slide))
+    const clocks = new Map((await readSourceSlides(entry)).map(({ number, clock }) => [number, clock]))
     const clockChecks = pdf.pages.flatMap((text, at) => {
       const time = clocks.get(Number.parseInt(pdf.labels[at]!))![Number(/(?:step|étape) (\d+) /.exec(text)?.[1]) - 1]
       return time ? [[pdf.labels[at], normalizeTimes(text).includes(time)]] : []

@@ -6,9 +6,7 @@ import { readSlides } from '../../packages/cli/src/slidev/restore-deck.ts'
 import { replaceCaptions } from '../../packages/client/src/diagram/replace-captions.ts'
 import { parseDrawing } from '../../packages/client/src/drawing-registry.ts'
 import { isFullRun } from '../../packages/compiler/test/sweep.ts'
-import { loadScene } from '../../packages/kubernetes/src/scene-files/presenter-cues.ts'
 import { findSceneRequests } from '../../packages/kubernetes/src/vite/scene-imports.ts'
-import { playScene } from '../../packages/scenes/src/frames/play.ts'
 import { getCaptionedFrames } from '../talk/illustration-frames.ts'
 
 /** A slide as written in the deck's Markdown. */
@@ -68,14 +66,6 @@ function findIllustrationFrames(content: string) {
   const [, component = '', attributes = ''] = /<([A-Z]\w+)((?: \w+="[\w-]+")*) \/>/.exec(content) ?? []
   const props = Array.from(attributes.matchAll(/ (\w+)="([\w-]+)"/g), ([, name, value]) => [name, value])
   return getCaptionedFrames(component, Object.fromEntries(props), 'en') ?? []
-}
-
-/** The time of each step that the PDF prints. */
-export async function listPrintedTimes({ clock, content }: SourceSlide): Promise<string[]> {
-  if (clock.length === 0) return []
-  const scene = findSceneRequests(content)[0]?.name
-  const frames = scene ? playScene(await loadScene(scene)) : findIllustrationFrames(content)
-  return clock.filter((_, step) => frames[step]?.isPrinted)
 }
 
 /** Whether a slide's illustration prints on more than one page. */

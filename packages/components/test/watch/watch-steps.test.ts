@@ -238,7 +238,7 @@ describe('the talk’s controls', () => {
     const [start, ...others] = await listCharts({ continues: true, writes: [] })
     const earlier = start!.cards.flatMap(({ revisions, isNew }) => (isNew ? [] : revisions))
 
-    expect(talk).toMatchObject({ pod: 'B', cache: earlier.map(revision => ({ revision })) })
+    expect(talk).toMatchObject({ pod: 'B', revisions: earlier.map(number => ({ number })) })
     expect(start!.cards.map(({ subject }) => subject)).toEqual(['pod B', 'pod B', 'pod B'])
     expect([start!.command, others]).toEqual(['', []])
   })

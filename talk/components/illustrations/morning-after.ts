@@ -14,7 +14,7 @@ import {
 } from '#kubernetes/drawing'
 import { drawBold, drawCentredLines, drawPod } from './shapes.ts'
 
-/** The grave and the sun stand on these points. On a slide, the title is above the sun. */
+/** The bottom centres of the grave and the sun. On a slide, the title is above the sun. */
 const LANDSCAPE_LAYOUT = {
   sky: { x: 0, y: 0, w: 868, h: 386 },
   grave: [154, 384] as Point,

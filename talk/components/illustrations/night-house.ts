@@ -74,7 +74,7 @@ export function drawStranger(box: Box, size: number): { silhouette: Shape[]; mar
   }
 }
 
-/** Draws you in a bed that stands on the point, 86 px wide at scale 1. */
+/** Draws you in a bed whose bottom centre is at the point, 86 px wide at scale 1. */
 export function drawBed([x, y]: Point, scale = 1): Shape[] {
   const shapes = [
     createRect(-37, -24, 14, 14, { r: 7, fill: ink }),

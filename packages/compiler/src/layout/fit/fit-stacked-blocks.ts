@@ -126,7 +126,7 @@ export function fitStack(slide: Slide, context: FitContext, refit: Refitter): Sl
   ]
 }
 
-/** Continues a formula on further slides if it is too tall for the room below its introduction, in px. */
+/** Continues a formula on further slides if it is too tall for the space below its introduction, in px. */
 function splitAtFormulaRows(slide: Slide, room: number): Slide[] | undefined {
   const formula = slide.body.at(-1)
   if (formula?.type !== 'math' || slide.isVerbatim) return undefined

@@ -27,8 +27,8 @@ function hasIndependentRows({ name, before, opening, rows, after }: Environment)
 /**
  * Splits a formula between its rows. Returns undefined if it can't be split, or needn't be.
  * @param formula a display formula
- * @param firstHeight the room for the first part, in em
- * @param height the room for each other part
+ * @param firstHeight the height available for the first part, in em
+ * @param height the height available for each other part
  */
 export function splitFormula(formula: Formula, firstHeight: number, height: number): Formula[] | undefined {
   const environment = parseEnvironment(formula.value)

@@ -1,4 +1,4 @@
-/** Tells from its words whether a sentence needs a neighbour. In doubt it does, which only shows more text. */
+/** Detects whether a sentence depends on a neighbour. If unsure, it assumes so, which only shows more text. */
 import {
   contrastAdverbs,
   contrastOpenings,

@@ -19,7 +19,7 @@ export type LoopState = 'idle' | 'acting' | 'done'
 /** The robot is as wide as it is high, on a grid of this many units. */
 const GRID = 60
 
-/** Draws a silhouette that stands on `foot`, and returns the square in which its face goes. */
+/** Draws a silhouette whose bottom centre is at the point, and returns the square in which its face goes. */
 export function drawRobot([x, y]: Point, size: number, fill: string): { shapes: Shape[]; face: Box } {
   const scale = (units: number) => round((units * size) / GRID)
   const toBox = (left: number, top: number, w: number, h: number) =>

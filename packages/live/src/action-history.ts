@@ -3,16 +3,17 @@
  * rewinding, branching, links and window sync all work by replaying that list.
  */
 import type { ApiRequest } from '#cluster/apiserver'
+import type { CpuLoad } from '#cluster/simulation'
 import type { TerminalChanges } from '#cluster/terminal'
 import type { SwitchCommand } from './switches.ts'
 
-/** A user action: a write to the API server, a component's switch, or a change of the terminal's files or variables. */
+/** A user action: an API write, a component's switch, a load, or a change of the terminal's files or variables. */
 export interface ClusterAction {
   /** Simulated time in ms. */
   at: number
   /** Timeline label. If a command sends several requests, only the first has one. */
   name?: string
-  does: ApiRequest | SwitchCommand | { terminal: TerminalChanges }
+  does: ApiRequest | SwitchCommand | { load: CpuLoad } | { terminal: TerminalChanges }
 }
 
 export interface ActionHistory {

@@ -4,7 +4,7 @@ import type { Simulation } from '#cluster/simulation'
 import type { ActionHistory, ClusterAction, HistoryPosition } from './action-history.ts'
 import { ask, getApiClient, sendAndWait } from '#cluster/apiserver'
 import { checkpoint } from '#cluster/checkpoint'
-import { operate, runTo, truncateTrace } from '#cluster/simulation'
+import { operate, runTo, setLoad, truncateTrace } from '#cluster/simulation'
 import { faultTolerantHandlers } from './fault-tolerant-handlers.ts'
 import { getSwitchOperations } from './switches.ts'
 
@@ -58,6 +58,7 @@ function applyNextAction(run: ClusterRun): void {
   runTo(run.cluster, faultTolerantHandlers, at)
   if (run.cluster.now > run.checkpoints.at(-1)!.cluster.now) saveCheckpoint(run)
   if ('method' in does) ask(run.cluster, 'kubectl', does)
+  else if ('load' in does) setLoad(run.cluster, does.load)
   else if ('verb' in does) getSwitchOperations(run.cluster, does)?.forEach(operation => operate(run.cluster, operation))
   run.done += 1
 }

@@ -9,6 +9,13 @@ export interface UserInfo {
   uid?: string
 }
 
+/** A Deployment's total demand for CPU, which its Ready pods share. */
+export interface CpuLoad {
+  namespace: string
+  name: string
+  milliCpu: number
+}
+
 /** The server's startup options. */
 export interface ApiServerConfig {
   authorization: 'AlwaysAllow' | 'RBAC'
@@ -24,6 +31,8 @@ export interface ApiServerConfig {
   cacheCapacity: number
   /** Interval between etcd compactions, in ms. */
   compactionInterval: number
+  /** What the metrics API reports. */
+  loads?: readonly CpuLoad[]
 }
 
 /** `now` is the request's arrival as Unix time in ms. */

@@ -58,10 +58,18 @@ const watched: Record<string, WatchedResource> = {
   pods: 'pods',
 }
 
-/** Watched only once a pod uses a claim. Upstream always watches them, but most simulated clusters have none. */
-const watchedStorage: Record<string, WatchedResource> = {
-  persistentvolumeclaims: 'claims',
-  persistentvolumes: 'volumes',
+const usesClaim = (pod: Pod) => getPodClaimNames(pod).length > 0
+const belongsToStatefulSet = ({ metadata }: Pod) =>
+  metadata.ownerReferences?.some(({ kind, controller }) => controller && kind === 'StatefulSet') ?? false
+
+/**
+ * Watched only once a pod needs them. Upstream always watches them, but most simulated clusters have none, and each
+ * watch draws random numbers, which changes the generated names.
+ */
+const watchedOnDemand: Record<string, { key: WatchedResource; isNeededBy: (pod: Pod) => boolean }> = {
+  persistentvolumeclaims: { key: 'claims', isNeededBy: usesClaim },
+  persistentvolumes: { key: 'volumes', isNeededBy: usesClaim },
+  statefulsets: { key: 'statefulSets', isNeededBy: belongsToStatefulSet },
 }
 
 const SERIES_FLUSH_INTERVAL_MS = 360_000
@@ -113,7 +121,7 @@ function handleChange(
 ): void {
   handleWatchEvent(
     actor.scheduler,
-    watchedStorage[resource] ?? watched[resource]!,
+    watchedOnDemand[resource]?.key ?? watched[resource]!,
     !object ? 'DELETED' : before ? 'MODIFIED' : 'ADDED',
     (object ?? before)!,
     now,
@@ -184,8 +192,10 @@ function handleTimer(actor: KubeSchedulerActor, name: string, context: ActorCont
   }
 }
 
-function watchStorage({ informers, connection }: KubeSchedulerActor, context: ActorContext): void {
-  for (const resource of Object.keys(watchedStorage).filter(name => !informers[name])) {
+function openWatchesFor(pod: Pod, { informers, connection }: KubeSchedulerActor, context: ActorContext): void {
+  for (const [resource, { isNeededBy }] of Object.entries(watchedOnDemand)) {
+    if (informers[resource] || !isNeededBy(pod)) continue
+
     informers[resource] = createInformer(resource)
     openInformer(informers[resource], connection, context)
   }
@@ -200,9 +210,10 @@ const handleKubeScheduler: ActorHandler<KubeSchedulerActor> = (actor, input, con
   }
   const changes = handleInformerInput(actor.informers, actor.connection, input, context)
   if (changes) {
-    changes.forEach(change => handleChange(actor, change, context))
-    if (changes.some(({ resource, object }) => resource === 'pods' && object && getPodClaimNames(object as Pod).length))
-      watchStorage(actor, context)
+    for (const change of changes) {
+      handleChange(actor, change, context)
+      if (change.resource === 'pods' && change.object) openWatchesFor(change.object as Pod, actor, context)
+    }
   } else if (input.type === 'reset') {
     // The connection was reset, so pending bindings will get no response.
     Object.values(actor.bindings).forEach(({ pod }) =>

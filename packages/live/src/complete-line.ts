@@ -4,7 +4,7 @@ import type { ComponentSwitch } from './switches.ts'
 import { completeCommandLine } from '#cluster/kubectl'
 import { SWITCH_VERBS } from './switches.ts'
 
-const BUILTIN_COMMANDS = [...SWITCH_VERBS, 'clear', 'curl', 'help', 'kubectl']
+const BUILTIN_COMMANDS = [...SWITCH_VERBS, 'clear', 'curl', 'help', 'kubectl', 'load']
 
 /**
  * Returns sorted completions for the last word: `sto` → stop, `stop n` → node-1, node-2, plus kubectl's completions.
@@ -28,6 +28,7 @@ export async function completeLine(
       ...filterByPrefix(BUILTIN_COMMANDS, command),
       ...(command ? await completeCommandLine(line, api) : []),
     ].sort()
+  if (command === 'load') return rest.length ? [] : completeCommandLine(`get deployments ${last}`, api)
   if (!(SWITCH_VERBS as readonly string[]).includes(command))
     return command === 'curl'
       ? filterByPrefix(await completeCommandLine('get services ', api), last)

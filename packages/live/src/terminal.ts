@@ -14,6 +14,7 @@ import {
 } from '#cluster/terminal'
 import { advanceRun } from './cluster-run.ts'
 import { runCurl } from './curl.ts'
+import { parseLoad } from './load-command.ts'
 import { expandShortNames } from './short-names.ts'
 import { SWITCH_VERBS } from './switches.ts'
 import { getTerminalState } from './terminal-state.ts'
@@ -25,7 +26,7 @@ export interface TerminalContext {
   getShortNames: () => ShortNames
   /** Runs `help`, `stop` and the other switches, and answers for programs that don't exist. */
   runBuiltin: (argv: readonly string[]) => { text: string; isError: boolean }
-  /** Adds a change of the terminal's state to the history. */
+  /** Performs a load or a change of the terminal's state, and adds it to the history. */
   record: (action: Omit<ClusterAction, 'at'>) => void
   /** Runs the cluster for some ms at once, even if it is paused. Defaults to advancing `run`. */
   advance?: (ms: number) => void
@@ -49,7 +50,7 @@ function isBareKubectl([name = '', ...args]: readonly string[]): boolean {
 const isCutSwitch = ([name, ...args]: readonly string[]) => name === 'cut' && !args.some(arg => arg.startsWith('-'))
 
 const isProgram = (argv: readonly string[]) =>
-  RE_EDITOR.test(argv[0]!) || isCutSwitch(argv) || /^(?:curl|date|sleep)$/.test(argv[0]!) || isBareKubectl(argv)
+  RE_EDITOR.test(argv[0]!) || isCutSwitch(argv) || /^(?:curl|date|load|sleep)$/.test(argv[0]!) || isBareKubectl(argv)
 
 /** Returns kubectl's arguments. The word `kubectl` is optional, and kubectl itself answers a mistyped command. */
 function getKubectlArgs(argv: readonly string[]): readonly string[] | undefined {
@@ -89,6 +90,14 @@ async function runSleep(call: ProgramCall, { createApi, signal }: TerminalContex
   return 0
 }
 
+function runLoad(call: ProgramCall, { run, record }: TerminalContext): number {
+  const load = parseLoad(run.cluster, call.workspace.namespace, call.argv.slice(1))
+  if (typeof load === 'string') return fail(call, load)
+
+  record({ name: call.argv.join(' '), does: { load } })
+  return 0
+}
+
 export function createTerminal() {
   let lastCode = 0
   /** Spreads curl's requests over the pods. */
@@ -100,6 +109,7 @@ export function createTerminal() {
     const [name = '', ...args] = argv
     if (RE_EDITOR.test(name)) return await runEditor(call, edit)
     if (name === 'sleep') return await runSleep(call, context)
+    if (name === 'load') return runLoad(call, context)
     if (name === 'date') {
       const text = resolveTimes(createDatePlaceholder(args, 0), createApi('').now())
       if (text.includes('%') || args.some(arg => !/^(?:\+|-u$)/.test(arg)))

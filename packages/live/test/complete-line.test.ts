@@ -21,6 +21,7 @@ it.each([
   ['scale deploy/web --rep', 'scale deploy/web --replicas='],
   ['rollout re', 'rollout res'],
   ['stop node-1 ', 'stop node-1 '],
+  ['loa', 'load '],
   ['curl nothing', 'curl nothing'],
   ['nonsense', 'nonsense'],
 ])('completes %j to %j', async (line, expected) => {

@@ -87,7 +87,7 @@ describe('help in the built-in kubectl', () => {
     expect(code).toBe(0)
     const possible = Object.keys(commands)
       .map(name => name.split(' ')[0]!)
-      .filter(name => !['exec', 'port-forward', 'top', 'edit'].includes(name))
+      .filter(name => !['exec', 'port-forward', 'edit'].includes(name))
     for (const name of possible) expect(output).toContain(name)
   })
 

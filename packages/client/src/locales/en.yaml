@@ -1150,6 +1150,7 @@ interactive:
     stop node-2        power off a node; undo with start node-2
     cut node-2         disconnect a node; undo with heal node-2
     curl web           call a Service: which pod answers?
+    load web 3         give a Deployment 3 CPUs of work; 0 ends it
     vi web.yaml        edit a file; |, >, && and $NAME work too
     clear              clear the output
     Paste a manifest here to apply it. Click an object to edit it.

@@ -1138,6 +1138,7 @@ interactive:
     stop node-2        éteindre un nœud ; start node-2 le rallume
     cut node-2         débrancher du serveur d’API ; heal node-2
     curl web           appeler un Service : quel pod répond ?
+    load web 3         imposer 3 CPU de charge à un Deployment
     vi web.yaml        modifier un fichier ; |, >, && et $NOM aussi
     clear              effacer la sortie
     Collez un manifeste ici pour l’appliquer. Cliquez sur un objet pour le modifier.

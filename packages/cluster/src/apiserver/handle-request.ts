@@ -25,6 +25,7 @@ import { handleLogs } from './logs.ts'
 import { negotiateResponseFormat } from './negotiation.ts'
 import { handleNonResourceRequest } from './non-resource-paths.ts'
 import { handleWatch } from './open-watch.ts'
+import { handlePodMetrics, metricsGroup } from './pod-metrics.ts'
 import { handlePortForward, handleProxy } from './proxy.ts'
 import { getStoreName } from './registry/resource-type.ts'
 import { findResource, getResourceType } from './registry/resources.ts'
@@ -119,6 +120,7 @@ function* handleResourceRequest(context: RequestContext): Flow<ApiResponse> {
   const { info, request } = context
   if (info.resource === 'bindings' && !info.group && request.method === 'POST' && !info.name && info.namespace)
     return yield* handleBinding({ ...context, type: getResourceType('pods') })
+  if (info.group === metricsGroup) return yield* handlePodMetrics(context)
   const review = routeReview(context)
   if (review) return yield* review
   const type = findResource(info) ?? (yield* resolveCustomType(info))

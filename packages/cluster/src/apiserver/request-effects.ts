@@ -6,7 +6,7 @@
 import type { RangeRequest, RangeResponse, TxnRequest, TxnResponse } from '../etcd/kv.ts'
 import type { HttpRequest } from '../http.ts'
 import type { RandomOverrides } from './random-overrides.ts'
-import type { UserInfo } from './request-context.ts'
+import type { CpuLoad, UserInfo } from './request-context.ts'
 import type { Unstructured } from './status-errors.ts'
 import type { ResponseFormat } from './tables/convert-to-table.ts'
 
@@ -50,6 +50,7 @@ export type FlowEffect =
   /** Opens a watch. Returns its id. */
   | { ask: 'watch'; watch: WatchRequest }
   /** Records request details. Returns nothing. */
+  | { ask: 'loads' }
   | { ask: 'note'; known: RequestDetails }
   /** Takes a fixed value for something random (random-overrides.ts). Returns undefined if there is none. */
   | { ask: 'override'; kind: keyof RandomOverrides; key: string }
@@ -145,6 +146,10 @@ export function* listCached<T = Unstructured>(resource: string, namespace?: stri
 export function* getCached<T = Unstructured>(resource: string, namespace: string, name: string): Flow<T | undefined> {
   const found: CachedObject<T>[] = yield { ask: 'cached', resource, ...(namespace && { namespace }), name }
   return found[0]?.object
+}
+
+export function* readLoads(): Flow<readonly CpuLoad[]> {
+  return yield { ask: 'loads' }
 }
 
 export function* generateRandomString(length: number, hex = false): Flow<string> {

@@ -90,6 +90,8 @@ export function resolveLocalEffect(
     }
     case 'override':
       return { answer: takeOverride(state.drawn, effect.kind, effect.key) }
+    case 'loads':
+      return { answer: state.config.loads ?? [] }
     case 'note':
       return { answer: undefined }
     case 'watch': {

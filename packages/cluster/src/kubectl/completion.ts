@@ -15,6 +15,8 @@ const impliedResources: Readonly<Record<string, string>> = {
   'drain': 'nodes',
   'exec': 'pods',
   'port-forward': 'pods',
+  'top pod': 'pods',
+  'top pods': 'pods',
 }
 /** Commands that don't take an existing object. */
 const noTargetPattern = /^(?:create|run|apply|explain|events|version|api-resources|cluster-info)/

@@ -8,6 +8,7 @@ import type { CommandContext } from './command-context.ts'
 import type { DescribeWriter } from './describe/writer.ts'
 import type { DiscoveredResource } from './resolve-resources.ts'
 import { callApi } from './command-context.ts'
+import { describeAutoscaler } from './describe/autoscaler.ts'
 import { describeConfigMap, describeSecret } from './describe/configmap-and-secret.ts'
 import { fetchEvents, writeEvents } from './describe/events.ts'
 import { describeNode } from './describe/node.ts'
@@ -30,6 +31,7 @@ const describers: Record<string, Describer['describe']> = {
   Node: describeNode,
   Deployment: describeDeployment,
   ReplicaSet: describeReplicaSet,
+  HorizontalPodAutoscaler: describeAutoscaler,
   Service: describeService,
   ConfigMap: describeConfigMap,
   Secret: describeSecret,

@@ -4,8 +4,9 @@ import { indentText, wrapText } from './wrap-text.ts'
 
 /** Ordered by when a beginner needs them. */
 export const commandGroups: Readonly<Record<string, string>> = {
-  Look: 'get, describe, logs, events, explain, api-resources, cluster-info, version',
-  Change: 'apply, create, edit, replace, run, expose, scale, set, rollout, delete, label, annotate, patch, wait',
+  Look: 'get, describe, logs, events, top, explain, api-resources, cluster-info, version',
+  Change: 'apply, create, edit, replace, run, expose, set, rollout, delete, label, annotate, patch, wait',
+  Scale: 'scale, autoscale',
   Nodes: 'cordon, uncordon, drain, taint',
   Access: 'auth can-i, config',
 }
@@ -38,6 +39,8 @@ export const usages: Readonly<Record<string, readonly [words: string, example: s
   'run': ['NAME --image=IMAGE', 'run box --image=busybox'],
   'expose': ['TYPE NAME --port=PORT', 'expose deployment web --name=front --port=80'],
   'scale': ['TYPE NAME --replicas=COUNT', 'scale deployment web --replicas=4'],
+  'autoscale': ['TYPE NAME --max=COUNT', 'autoscale deployment web --min=2 --max=5 --cpu=50%'],
+  'top pods': ['[NAME]', 'top pods --sort-by=cpu'],
   'set image': ['TYPE NAME CONTAINER=IMAGE', 'set image deployment web nginx=nginx:1.29'],
   'set resources': ['TYPE NAME --requests=cpu=COUNT', 'set resources deployment web --requests=cpu=1,memory=1Gi'],
   'set env': ['TYPE NAME KEY=VALUE, or KEY- to remove it', 'set env deployment web MODE=test'],

@@ -62,25 +62,13 @@ async function runVersion(context: CommandContext): Promise<void> {
   context.print(`Server Version: ${gitVersion}`)
 }
 
-function createFailingCommand(flags: string, createError: () => Error): KubectlCommand {
-  return { flags, run: () => Promise.reject(createError()) }
-}
-
-const topCommand = createFailingCommand(
-  'all-namespaces/A containers no-headers selector/l= sort-by=',
-  () => new UsageError("Metrics API not available. For the requests of a node's pods, use kubectl describe node NAME"),
-)
-
 export const miscCommands: Record<string, KubectlCommand> = {
   'patch': { flags: 'patch/p= type= selector/l= all', run: runPatch },
   'api-resources': { flags: 'namespaced api-group=', run: runApiResources },
   'cluster-info': { flags: '', run: runClusterInfo },
   'version': { flags: '', run: runVersion },
-  'port-forward': createFailingCommand(
-    'address=',
-    () => new NotModelledError('ports on your machine. Call a Service instead: curl NAME'),
-  ),
-  'top': topCommand,
-  'top node': topCommand,
-  'top pod': topCommand,
+  'port-forward': {
+    flags: 'address=',
+    run: () => Promise.reject(new NotModelledError('ports on your machine. Call a Service instead: curl NAME')),
+  },
 }

@@ -20,7 +20,33 @@ export interface MetricSpec {
 }
 
 export interface MetricStatus {
+  type: string
   resource?: { name: string; current: MetricValue }
+}
+
+export interface ScalingPolicy {
+  type: string
+  value: number
+  periodSeconds: number
+}
+
+export interface ScalingRules {
+  stabilizationWindowSeconds?: number
+  selectPolicy?: string
+  policies?: ScalingPolicy[]
+  tolerance?: string
+}
+
+export interface ScalingBehavior {
+  scaleUp?: ScalingRules
+  scaleDown?: ScalingRules
+}
+
+/** From metrics.k8s.io. */
+export interface PodMetrics {
+  metadata: { name: string; namespace?: string }
+  timestamp: string
+  containers: { name: string; usage: { cpu: string } }[]
 }
 
 export interface HorizontalPodAutoscaler extends KubernetesObject {
@@ -29,6 +55,7 @@ export interface HorizontalPodAutoscaler extends KubernetesObject {
     maxReplicas: number
     scaleTargetRef: { kind: string; name: string }
     metrics?: MetricSpec[]
+    behavior?: ScalingBehavior
   }
   status?: {
     conditions?: Condition[]

@@ -17,7 +17,7 @@ const RE_QUOTED = /\\.|"(?:[^"\\]|\\.)*"|'[^']*'/g
 /** Outside quotes, these start another command or a comment. */
 const RE_OPERATOR = /[;&|(`]|^#/
 const RE_FINAL_OPERATOR = /[;&|]+$/
-const RE_PLAIN_COMMAND = /^(?:kubectl|k|stop|start|cut|heal|sleep) [^\n|;&<>$`#]*$/
+const RE_PLAIN_COMMAND = /^(?:kubectl|k|stop|start|cut|heal|load|sleep) [^\n|;&<>$`#]*$/
 
 /** Their `key=value` arguments are scheduling fields. */
 const PUBLIC_SUBCOMMANDS = [['label'], ['taint'], ['set', 'image'], ['set', 'selector']]

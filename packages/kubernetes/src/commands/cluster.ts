@@ -22,8 +22,8 @@ export default defineSubcommand({
   name: 'cluster',
   notes: [
     "Containers don't run real programs: they have a small shell and the responses of common web servers. Volumes " +
-      "aren't provisioned dynamically, so create a PersistentVolume for each claim. There are no metrics: " +
-      '`kubectl top` fails, and an autoscaler only enforces its bounds. Ingress and NetworkPolicy objects are stored ' +
+      "aren't provisioned dynamically, so create a PersistentVolume for each claim. Pods are idle: " +
+      'an autoscaler sees no CPU usage, and `kubectl top` fails. Ingress and NetworkPolicy objects are stored ' +
       'but have no effect. Webhooks are rejected.',
     'Any other unsupported request gets a "not modelled" error.',
   ],

@@ -109,7 +109,7 @@ function parseFields(source: string, unpromptedLines: number[]): SceneFields {
 
 /** The start of a command, which no command prints at the start of a line. */
 const RE_COMMAND_START =
-  /^(?:! +)?(?:(?:kubectl|k) (?!controls )[a-z-]|(?:stop|start|cut|heal) (?:node-?\d|scheduler|controllers|api-server)|sleep \d|curl )/
+  /^(?:! +)?(?:(?:kubectl|k) (?!controls )[a-z-]|(?:stop|start|cut|heal) (?:node-?\d|scheduler|controllers|api-server)|sleep \d|load \S+ [\d.]|curl )/
 
 function parseCommands(lines: readonly SourceLine[], unpromptedLines: number[]): SceneCommand[] {
   const hasPrompts = lines.some(([, text]) => /^\s*\$ /.test(text))

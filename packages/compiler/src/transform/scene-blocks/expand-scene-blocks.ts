@@ -13,7 +13,7 @@ import { parseSceneBlock, SCENE_BLOCK, SceneBlockError } from './parse-scene-blo
 import { reportCaptionMarkers } from './report-caption-markers.ts'
 
 /** A block without such a command is ordinary code. */
-const RE_COMMAND = /\bkubectl\b|^\W*(?:k|stop|start|cut|heal) [a-z]|^\W*load \S+ [\d.]+m?$/m
+const RE_COMMAND = /\bkubectl\b|^\W*(?:k|stop|start|cut|heal) [a-z]/m
 
 const getOffset = ({ position }: Nodes): number => position?.start.offset ?? 0
 

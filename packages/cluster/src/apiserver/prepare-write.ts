@@ -12,6 +12,7 @@ import { getApiVersion } from './registry/resource-type.ts'
 import { formatTimestamp } from './request-context.ts'
 import { normalizeObject } from './schema/decode.ts'
 import { createInvalid } from './status-errors.ts'
+import { validateImmutableFields } from './validation/immutable-fields.ts'
 import { validateObjectMeta, validateObjectMetaUpdate } from './validation/metadata.ts'
 
 /** Fills in defaults and brings the object into its stored form. */
@@ -70,7 +71,11 @@ export function validateChange(target: ResourceContext, object: Unstructured, ol
   const kindErrors =
     info.subresource === 'status'
       ? (type.validateStatus?.(object, old) ?? type.validate?.(object) ?? [])
-      : [...(type.validate?.(object) ?? []), ...(type.validateUpdate?.(object, old) ?? [])]
+      : [
+          ...(type.validate?.(object) ?? []),
+          ...validateImmutableFields(type, object, old),
+          ...(type.validateUpdate?.(object, old) ?? []),
+        ]
   // Upstream checks these at least twice too.
   const illFormed = metadata.length ? [] : validateObjectMeta(object.metadata, type.nameRule)
   assertValid(target, object.metadata.name, [...metadata, ...illFormed, ...illFormed, ...kindErrors])

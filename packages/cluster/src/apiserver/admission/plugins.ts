@@ -6,9 +6,11 @@ import type { ResourceContext } from '../request-context.ts'
 import type { Flow } from '../request-effects.ts'
 import type { Unstructured } from '../status-errors.ts'
 import { readLive } from '../etcd-storage.ts'
+import { getStoreName } from '../registry/resource-type.ts'
 import { getResourceType } from '../registry/resources.ts'
 import { enterStage, getCached } from '../request-effects.ts'
 import { createForbidden, createNotFound } from '../status-errors.ts'
+import { admitClaimResize } from './claim-resize.ts'
 import { applyLimits, validateLimits } from './limit-ranger.ts'
 import { checkNamespace, checkPodSecurity } from './pod-security.ts'
 import { setPriority } from './priority.ts'
@@ -94,6 +96,7 @@ export function* validateOnCreate(target: ResourceContext, object: Unstructured,
 /** Runs the validating plugins for an update. @returns warnings */
 export function* validateOnUpdate(target: ResourceContext, object: Unstructured, old: Unstructured): Flow<string[]> {
   yield* enterStage('validating-admission')
+  if (getStoreName(target.type) === 'persistentvolumeclaims') yield* admitClaimResize(target, object, old)
   if (target.type.resource === 'namespaces') return yield* checkNamespace(object, old)
   return target.type.resource === 'pods' || target.info.subresource ? [] : yield* checkPodSecurity(target, object)
 }

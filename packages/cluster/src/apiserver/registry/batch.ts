@@ -6,9 +6,9 @@ import type { FieldError } from '../field-error.ts'
 import type { Unstructured } from '../status-errors.ts'
 import type { ResourceType } from './resource-type.ts'
 import { parseCronSchedule, validateCronSchedule } from '../../cron-schedule.ts'
-import { isDeepEqual } from '../../json.ts'
 import { createInvalidValueError, createRequiredError, createUnsupportedError } from '../field-error.ts'
 import { throwNotModelled } from '../status-errors.ts'
+import { validateJobTemplateUpdate } from '../validation/job-template.ts'
 import { dnsSubdomain } from '../validation/names.ts'
 import { validatePodSpec } from '../validation/pod-spec.ts'
 import { setDefaults, setPodSpecDefaults } from './defaults.ts'
@@ -83,13 +83,7 @@ export const jobs: ResourceType = {
     generateSelector(job)
   },
   validate: ({ spec }) => validateJobSpec(spec, 'spec'),
-  validateUpdate: ({ spec }, old) =>
-    isDeepEqual(
-      [spec.template, spec.selector, spec.completionMode],
-      [old.spec.template, old.spec.selector, old.spec.completionMode],
-    )
-      ? []
-      : throwNotModelled('another template or selector of a Job'),
+  validateUpdate: validateJobTemplateUpdate,
 }
 
 const concurrencyPolicies = ['Allow', 'Forbid', 'Replace']

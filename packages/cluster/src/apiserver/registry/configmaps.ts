@@ -38,7 +38,7 @@ export function validateDataKeys({ data = {}, binaryData = {} }: Unstructured): 
 }
 
 /** Rejects changes to `fields` once `immutable` is set. */
-export function validateImmutableFields(object: Unstructured, old: Unstructured, fields: string[]): FieldError[] {
+export function validateImmutableData(object: Unstructured, old: Unstructured, fields: string[]): FieldError[] {
   if (!old.immutable) return []
   const createImmutableError = (field: string) =>
     createForbiddenFieldError(field, 'field is immutable when `immutable` is set')
@@ -57,7 +57,7 @@ export const configmaps: ResourceType = {
   unknownField: 'known',
   shortNames: ['cm'],
   validate: validateDataKeys,
-  validateUpdate: (object, old) => validateImmutableFields(object, old, ['data', 'binaryData']),
+  validateUpdate: (object, old) => validateImmutableData(object, old, ['data', 'binaryData']),
 }
 
 export const endpoints: ResourceType = {

@@ -9,7 +9,6 @@ import {
   getTemplateWarnings,
   validateNonNegative,
   validatePodTemplate,
-  validateSelectorUnchanged,
   validateWorkloadSelector,
 } from './deployments-and-replica-sets.ts'
 import { statusStrategy } from './status-strategy.ts'
@@ -55,7 +54,6 @@ export const daemonsets: ResourceType = {
     ...validatePodTemplate(spec),
     ...validateUpdateStrategy(spec),
   ],
-  validateUpdate: validateSelectorUnchanged,
 }
 
 /** Adds a volume for each claim template, replacing any of the same name, as the controller will. */

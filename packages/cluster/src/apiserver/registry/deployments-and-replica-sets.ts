@@ -2,7 +2,6 @@
 import type { FieldError } from '../field-error.ts'
 import type { Unstructured } from '../status-errors.ts'
 import type { ResourceType } from './resource-type.ts'
-import { isDeepEqual } from '../../json.ts'
 import { compileLabelSelector, matchesSelector } from '../../selectors.ts'
 import {
   createForbiddenFieldError,
@@ -115,12 +114,6 @@ function validateReplicaSet({ spec }: Unstructured): FieldError[] {
   ]
 }
 
-export function validateSelectorUnchanged({ spec }: Unstructured, old: Unstructured): FieldError[] {
-  return isDeepEqual(spec.selector, old.spec.selector)
-    ? []
-    : [createInvalidValueError('spec.selector', spec.selector, 'field is immutable')]
-}
-
 function validateReplicaStatus(
   { status }: Unstructured,
   counts: readonly string[],
@@ -201,7 +194,6 @@ export const deployments: ResourceType = {
   },
   warnings: getTemplateWarnings,
   validate: validateDeployment,
-  validateUpdate: validateSelectorUnchanged,
   validateStatus: object =>
     validateReplicaStatus(
       object,
@@ -230,7 +222,6 @@ export const replicasets: ResourceType = {
   fields: { 'status.replicas': ({ status }) => String(status.replicas) },
   warnings: getTemplateWarnings,
   validate: validateReplicaSet,
-  validateUpdate: validateSelectorUnchanged,
   validateStatus: object =>
     validateReplicaStatus(
       object,

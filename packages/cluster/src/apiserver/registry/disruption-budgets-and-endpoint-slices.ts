@@ -1,7 +1,6 @@
 /** Models pkg/registry/{policy,discovery}/…/strategy.go */
 import type { Unstructured } from '../status-errors.ts'
 import type { ResourceType } from './resource-type.ts'
-import { isDeepEqual } from '../../json.ts'
 import { throwNotModelled } from '../status-errors.ts'
 import { dnsSubdomain } from '../validation/names.ts'
 import { isValidSelector } from '../validation/selectors-and-tolerations.ts'
@@ -67,6 +66,4 @@ export const endpointslices: ResourceType = {
       throwNotModelled('this endpoint slice')
     return []
   },
-  validateUpdate: (object, old) =>
-    isDeepEqual(object.addressType, old.addressType) ? [] : throwNotModelled('another address type'),
 }

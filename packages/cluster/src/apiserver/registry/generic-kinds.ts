@@ -2,11 +2,21 @@
  * Kinds that are stored with defaults but mostly without upstream's validation.
  * Models pkg/registry/{core,storage,networking,node,autoscaling}/…/strategy.go
  */
+import type { FieldError } from '../field-error.ts'
 import type { Unstructured } from '../status-errors.ts'
 import type { ResourceType } from './resource-type.ts'
+import { isDeepEqual } from '../../json.ts'
+import { createInvalidValueError } from '../field-error.ts'
 import { dnsSubdomain } from '../validation/names.ts'
-import { validatePersistentVolume, validatePersistentVolumeClaim } from '../validation/persistent-volumes.ts'
+import {
+  validateClaimUpdate,
+  validatePersistentVolume,
+  validatePersistentVolumeClaim,
+  validateVolumeUpdate,
+} from '../validation/persistent-volumes.ts'
+import { setAutoscalerDefaults, validateAutoscaler } from './autoscalers.ts'
 import { setDefaults } from './defaults.ts'
+import { toInternalForm } from './internal-form.ts'
 import { statusStrategy } from './status-strategy.ts'
 
 type GenericTypeOptions = Pick<ResourceType, 'group' | 'resource' | 'kind' | 'namespaced'> & Partial<ResourceType>
@@ -42,6 +52,16 @@ function createPendingStrategy(finalizer: string) {
 }
 const changesWithSpec = { getGenerationFields: ({ spec }: Unstructured) => spec }
 
+/** Drivers come and go, but a listed one may change only its allocatable count. */
+function validateCsiNodeUpdate({ spec }: Unstructured, old: Unstructured): FieldError[] {
+  return (spec.drivers ?? []).flatMap(({ allocatable: _allocatable, ...driver }: Unstructured) => {
+    const before = old.spec.drivers?.find(({ name }: Unstructured) => name === driver.name)
+    if (!before || isDeepEqual(driver, { ...before, allocatable: undefined })) return []
+
+    return createInvalidValueError('spec.drivers', toInternalForm(driver, 'CSINodeDriver'), 'field is immutable')
+  })
+}
+
 const storage = 'storage.k8s.io'
 const networking = 'networking.k8s.io'
 
@@ -55,6 +75,7 @@ export const genericKinds: ResourceType[] = [
     shortNames: ['pvc'],
     ...createPendingStrategy(claimProtection),
     validate: validatePersistentVolumeClaim,
+    validateUpdate: validateClaimUpdate,
     defaults: ({ spec }) => setDefaults(spec, { volumeMode: 'Filesystem' }),
   }),
   defineGenericType({
@@ -65,6 +86,7 @@ export const genericKinds: ResourceType[] = [
     shortNames: ['pv'],
     ...createPendingStrategy(volumeProtection),
     validate: validatePersistentVolume,
+    validateUpdate: validateVolumeUpdate,
     defaults: ({ spec }) => setDefaults(spec, { volumeMode: 'Filesystem', persistentVolumeReclaimPolicy: 'Retain' }),
   }),
   defineGenericType({
@@ -75,7 +97,13 @@ export const genericKinds: ResourceType[] = [
     shortNames: ['sc'],
     defaults: object => setDefaults(object, { reclaimPolicy: 'Delete', volumeBindingMode: 'Immediate' }),
   }),
-  defineGenericType({ group: storage, resource: 'csinodes', kind: 'CSINode', namespaced: false }),
+  defineGenericType({
+    group: storage,
+    resource: 'csinodes',
+    kind: 'CSINode',
+    namespaced: false,
+    validateUpdate: validateCsiNodeUpdate,
+  }),
   defineGenericType({ group: storage, resource: 'csidrivers', kind: 'CSIDriver', namespaced: false }),
   defineGenericType({ group: storage, resource: 'csistoragecapacities', kind: 'CSIStorageCapacity', namespaced: true }),
   defineGenericType({
@@ -122,12 +150,7 @@ export const genericKinds: ResourceType[] = [
     shortNames: ['hpa'],
     categories: ['all'],
     ...statusStrategy,
-    defaults: ({ spec }) =>
-      setDefaults(spec, {
-        minReplicas: 1,
-        metrics: [
-          { type: 'Resource', resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization: 80 } } },
-        ],
-      }),
+    defaults: setAutoscalerDefaults,
+    validate: validateAutoscaler,
   }),
 ]

@@ -2,13 +2,7 @@
 import type { FieldError } from '../field-error.ts'
 import type { Unstructured } from '../status-errors.ts'
 import type { ResourceType } from './resource-type.ts'
-import { isDeepEqual } from '../../json.ts'
-import {
-  createDuplicateError,
-  createForbiddenFieldError,
-  createInvalidValueError,
-  createUnsupportedError,
-} from '../field-error.ts'
+import { createDuplicateError, createInvalidValueError, createUnsupportedError } from '../field-error.ts'
 import { throwNotModelled } from '../status-errors.ts'
 import { dnsSubdomain, isIPv4Network, isQualifiedName, labelValueRule } from '../validation/names.ts'
 import { setDefaults } from './defaults.ts'
@@ -96,10 +90,4 @@ export const nodes: ResourceType = {
     node.spec = old.spec
   },
   validate: validateNode,
-  validateUpdate({ spec }, old) {
-    if (old.spec.providerID && old.spec.providerID !== spec.providerID) throwNotModelled('another providerID')
-    return old.spec.podCIDRs && !isDeepEqual(old.spec.podCIDRs, spec.podCIDRs)
-      ? [createForbiddenFieldError('spec.podCIDRs', 'node updates may not change podCIDR except from "" to valid')]
-      : []
-  },
 }

@@ -3,7 +3,7 @@ import type { FieldError } from '../field-error.ts'
 import type { Unstructured } from '../status-errors.ts'
 import type { ResourceType } from './resource-type.ts'
 import { isDeepEqual } from '../../json.ts'
-import { createForbiddenFieldError } from '../field-error.ts'
+import { createForbiddenFieldError, createInvalidValueError } from '../field-error.ts'
 import { setCondition } from '../pod-conditions.ts'
 import { throwNotModelled } from '../status-errors.ts'
 import { dnsSubdomain, isIPv4, isQualifiedName } from '../validation/names.ts'
@@ -16,7 +16,7 @@ import {
 } from '../validation/scheduling-gates.ts'
 import { getHostnameWarnings, getPodSpecWarnings } from '../validation/warnings.ts'
 import { setPodDefaults } from './defaults.ts'
-import { diffPodSpecs } from './pod-diff.ts'
+import { diffInternalForms } from './internal-form.ts'
 import { getQosClass } from './qos.ts'
 
 const mutableFields =
@@ -46,24 +46,41 @@ function revertMutableFields(spec: Unstructured, old: Unstructured): Unstructure
   }
 }
 
+function validateOnlyAddedTolerations({ tolerations = [] }: Unstructured, old: Unstructured): FieldError[] {
+  const isKept = (before: Unstructured) =>
+    tolerations.some((now: Unstructured) => isDeepEqual({ ...before, tolerationSeconds: now.tolerationSeconds }, now))
+  if ((old.tolerations ?? []).every(isKept)) return []
+
+  const detail = 'existing toleration can not be modified except its tolerationSeconds'
+  return [createForbiddenFieldError('spec.tolerations', detail)]
+}
+
+function validateDeadlineUpdate({ activeDeadlineSeconds: seconds }: Unstructured, old: Unstructured): FieldError[] {
+  if (old.activeDeadlineSeconds === undefined || seconds <= old.activeDeadlineSeconds) return []
+
+  const detail =
+    seconds === undefined
+      ? 'must not update from a positive integer to nil value'
+      : 'must be less than or equal to previous value'
+  return [createInvalidValueError('spec.activeDeadlineSeconds', seconds, detail)]
+}
+
 /** Models ValidatePodUpdate in pkg/apis/core/validation/validation.go */
 function validatePodSpecUpdate(spec: Unstructured, old: Unstructured): FieldError[] {
   for (const list of ['containers', 'initContainers']) {
     if ((spec[list]?.length ?? 0) !== (old[list]?.length ?? 0))
       return [createForbiddenFieldError(`spec.${list}`, 'pod updates may not add or remove containers')]
   }
-  if (
-    !(old.tolerations ?? []).every((each: Unstructured) =>
-      spec.tolerations?.some((now: Unstructured) => isDeepEqual(each, now)),
-    )
-  )
-    throwNotModelled('a toleration that a pod loses')
 
-  const errors = validateGatedUpdate(spec, old)
+  const errors = [
+    ...validateDeadlineUpdate(spec, old),
+    ...validateOnlyAddedTolerations(spec, old),
+    ...validateGatedUpdate(spec, old),
+  ]
   const next = revertGatedFields(revertMutableFields(spec, old), old)
   if (isDeepEqual(next, old)) return errors
 
-  const detail = `pod updates may not change fields other than ${mutableFields}\n${diffPodSpecs(old, next)}`
+  const detail = `pod updates may not change fields other than ${mutableFields}\n${diffInternalForms(old, next, 'PodSpec')}`
   return [...errors, createForbiddenFieldError('spec', detail)]
 }
 
@@ -148,11 +165,7 @@ export const pods: ResourceType = {
     ...getHostnameWarnings(metadata.name, "the Pod's hostname"),
     ...getPodSpecWarnings(spec, 'spec'),
   ],
-  validateUpdate(pod, old): FieldError[] {
-    if (pod.spec.containers?.some(({ image }: Unstructured) => !image))
-      throwNotModelled('a container that loses its image')
-    return validatePodSpecUpdate(pod.spec, old.spec)
-  },
+  validateUpdate: (pod, old) => validatePodSpecUpdate(pod.spec, old.spec),
   validateStatus(pod, old): FieldError[] {
     assertSupportedStatus(pod.status)
     if ((pod.status.conditions ?? []).some(({ type }: Unstructured) => !isQualifiedName(type)))

@@ -28,8 +28,4 @@ export const priorityclasses: ResourceType = {
     }
     return []
   },
-  validateUpdate: (object, old) =>
-    object.value === old.value && object.preemptionPolicy === old.preemptionPolicy
-      ? []
-      : throwNotModelled('a changed priority'),
 }

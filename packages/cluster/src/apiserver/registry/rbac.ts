@@ -2,7 +2,6 @@
 import type { FieldError } from '../field-error.ts'
 import type { Unstructured } from '../status-errors.ts'
 import type { ResourceType } from './resource-type.ts'
-import { isDeepEqual } from '../../json.ts'
 import { createInvalidValueError, createRequiredError, createUnsupportedError } from '../field-error.ts'
 import { pathSegment } from '../validation/names.ts'
 import { setDefaults } from './defaults.ts'
@@ -89,13 +88,6 @@ function setBindingDefaults({ subjects = [], roleRef }: Unstructured): void {
   }
 }
 
-function validateRoleRefUpdate({ roleRef }: Unstructured, old: Unstructured): FieldError[] {
-  const { apiGroup: APIGroup, kind: Kind, name: Name } = roleRef
-  return isDeepEqual(roleRef, old.roleRef)
-    ? []
-    : [createInvalidValueError('roleRef', { APIGroup, Kind, Name }, 'cannot change roleRef')]
-}
-
 function defineBindingType(kind: string, namespaced: boolean, roleKinds: string[]): ResourceType {
   const resource = `${kind.toLowerCase()}s`
   return {
@@ -106,7 +98,6 @@ function defineBindingType(kind: string, namespaced: boolean, roleKinds: string[
     prefix: `/registry/${resource}/`,
     defaults: setBindingDefaults,
     validate: object => validateRoleBinding(object, namespaced, roleKinds),
-    validateUpdate: validateRoleRefUpdate,
   }
 }
 

@@ -32,7 +32,7 @@ export interface ResourceType extends ResourceNames {
   validate?: (object: Unstructured) => FieldError[]
   /** Runs after `validate`, only for a new object. */
   validateCreate?: (object: Unstructured) => FieldError[]
-  /** Runs on updates, in addition to `validate`. */
+  /** Runs on updates, in addition to `validate` and the table in immutable-fields.ts. */
   validateUpdate?: (object: Unstructured, old: Unstructured) => FieldError[]
   validateStatus?: (object: Unstructured, old: Unstructured) => FieldError[]
   /** Returns the fields whose change increments metadata.generation. Omit it for kinds without a generation. */

@@ -1,10 +1,9 @@
 /** Models pkg/registry/core/secret/strategy.go and ValidateSecret in pkg/apis/core/validation/validation.go */
 import type { Unstructured } from '../status-errors.ts'
 import type { ResourceType } from './resource-type.ts'
-import { createInvalidValueError } from '../field-error.ts'
 import { encodeBase64 } from '../schema/base64.ts'
 import { dnsSubdomain } from '../validation/names.ts'
-import { validateDataKeys, validateImmutableFields } from './configmaps.ts'
+import { validateDataKeys, validateImmutableData } from './configmaps.ts'
 import { setDefaults } from './defaults.ts'
 
 export const secrets: ResourceType = {
@@ -37,8 +36,5 @@ export const secrets: ResourceType = {
     delete secret.stringData
   },
   validate: ({ data }: Unstructured) => validateDataKeys({ data }),
-  validateUpdate: (secret, old) => [
-    ...(secret.type === old.type ? [] : [createInvalidValueError('type', secret.type, 'field is immutable')]),
-    ...validateImmutableFields(secret, old, ['data']),
-  ],
+  validateUpdate: (secret, old) => validateImmutableData(secret, old, ['data']),
 }

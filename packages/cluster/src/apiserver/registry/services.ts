@@ -175,6 +175,7 @@ function patchAllocatedValues({ spec }: Unstructured, { spec: old }: Unstructure
   }
   if (spec.type !== 'LoadBalancer' && spec.allocateLoadBalancerNodePorts === old.allocateLoadBalancerNodePorts)
     delete spec.allocateLoadBalancerNodePorts
+  if (spec.type !== 'LoadBalancer' && spec.loadBalancerClass === old.loadBalancerClass) delete spec.loadBalancerClass
 }
 
 export const services: ResourceType = {
@@ -216,11 +217,10 @@ export const services: ResourceType = {
   validate: validateService,
   validateUpdate({ spec }, { spec: old }) {
     if (spec.type === 'ExternalName' || old.type === 'ExternalName') return []
-    if (spec.clusterIP !== old.clusterIP)
-      return [createInvalidValueError('spec.clusterIPs[0]', [spec.clusterIP], 'may not change once set')]
-    return JSON.stringify(spec.clusterIPs) === JSON.stringify(old.clusterIPs)
-      ? []
-      : throwNotModelled('other cluster IPs')
+    if (spec.clusterIP !== old.clusterIP) return []
+
+    const isSame = isDeepEqual([spec.clusterIPs, spec.ipFamilies], [old.clusterIPs, old.ipFamilies])
+    return isSame ? [] : throwNotModelled('other cluster IPs or IP families')
   },
   validateStatus({ spec, status }) {
     const { ingress = [] } = status.loadBalancer

@@ -1,7 +1,6 @@
 /**
- * Builds the diff in the error for a forbidden pod update. It compares the internal form of both specs, one field per
- * line.
- * Models ValidatePodUpdate in pkg/apis/core/validation/validation.go and the structs of pkg/apis/core/types.go
+ * Values as validation errors print them: in the internal form of their struct, whole or as a diff.
+ * Models the structs of pkg/apis/core/types.go
  */
 import type { FieldType, StructSchema } from '../schema/parse-struct-definition.ts'
 import type { Unstructured } from '../status-errors.ts'
@@ -20,16 +19,21 @@ const internalFields: Record<string, string> = {
     'hostNetwork hostPID hostIPC shareProcessNamespace hostUsers seLinuxOptions windowsOptions ' +
     'runAsUser runAsGroup runAsNonRoot supplementalGroups supplementalGroupsPolicy fsGroup ' +
     'fsGroupChangePolicy sysctls seccompProfile appArmorProfile seLinuxChangePolicy',
+  PersistentVolumeSource:
+    'gcePersistentDisk awsElasticBlockStore hostPath glusterfs nfs rbd quobyte iscsi flexVolume cinder cephfs fc ' +
+    'flocker azureFile vsphereVolume azureDisk photonPersistentDisk portworxVolume scaleIO local storageos csi',
 }
 
 /** Fields that are in the pod spec in the API, but in the security context internally. */
 const securityContextFields = ['hostNetwork', 'hostPID', 'hostIPC', 'shareProcessNamespace', 'hostUsers']
 
+const IRREGULAR_GO_NAMES: Record<string, string> = { cephfs: 'CephFS', storageos: 'StorageOS' }
+
 /** `dnsPolicy` is DNSPolicy in Go, `name` Name. */
 function toGoName(name: string): string {
   const acronym =
     /^(?:api|dns|tcp|http|grpc|tty|os|ip|fs|nfs|iscsi|csi|rbd|gce|aws|se|fc)(?=[A-Z]|$)/.exec(name)?.[0] ?? name[0]!
-  return acronym.toUpperCase() + name.slice(acronym.length)
+  return IRREGULAR_GO_NAMES[name] ?? acronym.toUpperCase() + name.slice(acronym.length)
 }
 
 const zeros: Record<string, unknown> = { string: '', int32: 0, int64: 0, bool: false, IntOrString: 0, Quantity: '0' }
@@ -54,21 +58,18 @@ function dump(value: unknown, type: FieldType, pointer: boolean): unknown {
         : null
   }
   if (type.is === 'list') return (value as unknown[]).map(each => dump(each, type.of, false))
-  return type.is === 'struct' ? dumpStruct(value as Unstructured, getStruct(type.of)) : value
+
+  // A label selector has no internal form.
+  const hasInternalForm = type.is === 'struct' && type.of !== 'LabelSelector'
+  return hasInternalForm ? dumpStruct(value as Unstructured, getStruct(type.of)) : value
 }
 
 /** Returns a value as Go prints the internal struct in a validation error. */
 export function toInternalForm(value: Unstructured, structName: string): Unstructured {
-  return dumpStruct(value, getStruct(structName))
-}
+  if (structName !== 'PodSpec') return dumpStruct(value, getStruct(structName))
 
-function dumpSpecLines(spec: Unstructured): string[] {
-  const movedValues = Object.fromEntries(securityContextFields.map(name => [name, spec[name]]))
-  return JSON.stringify(
-    dumpStruct({ ...spec, securityContext: { ...spec.securityContext, ...movedValues } }, getStruct('PodSpec')),
-    undefined,
-    1,
-  ).split('\n')
+  const movedValues = Object.fromEntries(securityContextFields.map(name => [name, value[name]]))
+  return dumpStruct({ ...value, securityContext: { ...value.securityContext, ...movedValues } }, getStruct(structName))
 }
 
 /** An unchanged (' '), removed ('-') or added ('+') line. */
@@ -97,9 +98,10 @@ function diffLines(a: string[], b: string[]): Edit[] {
 
 const contextLines = 3
 
-/** Returns a unified diff of two pod specs. */
-export function diffPodSpecs(old: Unstructured, next: Unstructured): string {
-  const all = diffLines(dumpSpecLines(old), dumpSpecLines(next))
+/** Returns a unified diff of two values of a struct, one field per line. */
+export function diffInternalForms(old: Unstructured, next: Unstructured, structName: string): string {
+  const toLines = (value: Unstructured) => JSON.stringify(toInternalForm(value, structName), undefined, 1).split('\n')
+  const all = diffLines(toLines(old), toLines(next))
   const near = all.map((_, index) =>
     all.slice(Math.max(0, index - contextLines), index + contextLines + 1).some(([sign]) => sign !== ' '),
   )

@@ -56,12 +56,12 @@ describe('fields without effect', () => {
     const { code, errors } = await applyPod(
       'web',
       { securityContext: { fsGroup: 2000 }, volumes: [{ name: 'data', emptyDir: {} }] },
-      { volumeMounts: [{ name: 'data', mountPath: '/data', readOnly: true }] },
+      { volumeMounts: [{ name: 'data', mountPath: '/data', readOnly: true, subPathExpr: '$(HOSTNAME)' }] },
     )
     expect(code).toBe(0)
     expect(errors.match(/(?<=^Warning: not modelled: )[^:]+/gm)).toEqual([
       'spec.securityContext.fsGroup',
-      'spec.containers[0].volumeMounts[0]',
+      'spec.containers[0].volumeMounts[0].subPathExpr',
     ])
   })
 

@@ -34,6 +34,7 @@ function getContainerEnvironment(runtime: Containerd, container: RuntimeContaine
     ...(replies && { replies }),
     ...(round && { round }),
     files: getInitialFiles(runtime, container),
+    mounts: config.mounts,
     ...(memory && { memory }),
     ...(user !== undefined && { user }),
     ...(workingDir && { cwd: workingDir }),

@@ -5,7 +5,7 @@ import type { HttpRequest, NetworkReply } from '../http.ts'
  * Models a subset of staging/src/k8s.io/cri-api/pkg/apis/runtime/v1/api.proto
  */
 import type { Container } from '../objects.ts'
-import type { FileEdit, LoopCheckpoint, TimedReply } from './shell/machine-state.ts'
+import type { FileEdit, LoopCheckpoint, MountModes, TimedReply } from './shell/machine-state.ts'
 
 /** The request and response types of each method. */
 export interface CriMethods {
@@ -78,6 +78,7 @@ interface ContainerConfig extends Pick<Container, 'command' | 'args' | 'env' | '
   files?: Readonly<Record<string, string>>
   /** Shared volumes, by mount path. */
   volumes?: Readonly<Record<string, string>>
+  mounts?: MountModes
   /** Memory limit in bytes. */
   memory?: number
   user?: number

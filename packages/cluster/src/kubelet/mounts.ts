@@ -4,7 +4,9 @@
  */
 import type { Container } from '../objects.ts'
 import type { Volume, VolumeProjection } from '../objects/volume.ts'
+import type { MountModes } from './shell/machine-state.ts'
 import type { PodWorker } from './state.ts'
+import { isObject } from '../json.ts'
 import { parseQuantity, toWholeValue } from '../quantity.ts'
 import { getPodFieldValue, getResourceFieldValue } from './downward-api.ts'
 import { DIRECTORY_MARKER } from './shell/machine-state.ts'
@@ -44,7 +46,19 @@ function getVolumeId(
   return persistentVolumeClaim && `/claims/${pod.metadata.namespace}/${persistentVolumeClaim.claimName}`
 }
 
+/** What stays writable with `readOnlyRootFilesystem`, besides volumes. */
+const READ_ONLY_ROOT: MountModes = { '/': 'ro', '/dev': 'rw', '/proc': 'rw', '/etc/hosts': 'rw' }
+
+/** The kubelet mounts the volumes whose files it supplies read-only, whatever the mount says. */
+function isReadOnlyVolume({ name: _name, ...sources }: Volume): boolean {
+  const { configMap, secret, downwardAPI, projected, image } = sources
+  if (configMap || secret || downwardAPI || projected || image) return true
+
+  return Object.values(sources).some(source => isObject(source) && source.readOnly)
+}
+
 interface ContainerRuntimeOptions {
+  mounts?: MountModes
   files?: Record<string, string>
   volumes?: Record<string, string>
   memory?: number
@@ -59,11 +73,14 @@ interface ContainerRuntimeOptions {
 export function getRuntimeOptions(worker: PodWorker, container: Container): ContainerRuntimeOptions {
   const files: Record<string, string> = {}
   const volumes: Record<string, string> = {}
+  const mounts = { ...(container.securityContext?.readOnlyRootFilesystem ? READ_ONLY_ROOT : {}) }
   const podVolumes = worker.pod.spec.volumes ?? []
-  for (const { name, mountPath, subPath } of container.volumeMounts ?? []) {
+  for (const { name, mountPath, subPath, readOnly } of container.volumeMounts ?? []) {
     const volume = podVolumes.find(each => each.name === name)
     const folder = mountPath.replace(/\/+$/, '')
     if (!volume) continue
+
+    mounts[folder] = readOnly || isReadOnlyVolume(volume) ? 'ro' : 'rw'
     // The mount point exists even if the volume is empty.
     if (!subPath) files[folder] = DIRECTORY_MARKER
     const volumeId = getVolumeId(worker, volume)
@@ -83,6 +100,7 @@ export function getRuntimeOptions(worker: PodWorker, container: Container): Cont
   return {
     ...(Object.keys(files).length && { files }),
     ...(Object.keys(volumes).length && { volumes }),
+    ...(Object.keys(mounts).length && { mounts }),
     ...(memory !== undefined && { memory: toWholeValue(parseQuantity(String(memory))) }),
     ...(runAsUser !== undefined && { user: runAsUser }),
     ...(hostname && hostname !== worker.pod.metadata.name && { hostname }),

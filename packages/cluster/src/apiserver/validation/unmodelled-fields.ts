@@ -17,15 +17,17 @@ const always = () => true
 
 const CONTAINERS = 'initContainers|containers'
 const PROBES = `${CONTAINERS}.startupProbe|readinessProbe|livenessProbe`
-const WRITABLE_VOLUMES = ['emptyDir', 'hostPath', 'persistentVolumeClaim']
 const OTHER_VOLUMES =
   'awsElasticBlockStore|azureDisk|azureFile|cephfs|cinder|csi|ephemeral|fc|flexVolume|flocker|gcePersistentDisk|' +
   'gitRepo|glusterfs|image|iscsi|nfs|photonPersistentDisk|portworxVolume|quobyte|rbd|scaleIO|storageos|vsphereVolume'
 
-/** The token and other projected files are read-only whatever the mount says. StatefulSets add their claims later. */
-function isReadOnlyMountOfWritableVolume({ name, readOnly }: Unstructured, { volumes = [] }: Unstructured): boolean {
-  const volume = volumes.find((each: Unstructured) => each.name === name)
-  return Boolean(readOnly) && (!volume || WRITABLE_VOLUMES.some(type => volume[type]))
+/** These images have no program of their own, so all their writes come from the shell. */
+const RE_SHELL_IMAGE = /(?:^|\/)(?:busybox|alpine|debian|ubuntu)(?:[:@]|$)/
+
+function hasProgramOnReadOnlyRoot({ containers = [], initContainers = [] }: Unstructured): boolean {
+  return [...containers, ...initContainers].some(
+    ({ image = '', securityContext }) => securityContext?.readOnlyRootFilesystem && !RE_SHELL_IMAGE.test(image),
+  )
 }
 
 /** The settings that a pod's and a container's security context share. */
@@ -66,7 +68,11 @@ const POD_RULES: readonly FieldRule[] = [
 
   ...createSecurityRules(`${CONTAINERS}.securityContext`),
   [`${CONTAINERS}.securityContext.capabilities.drop`, 'programs keep every privilege'],
-  [`${CONTAINERS}.securityContext.readOnlyRootFilesystem`, 'files stay writable'],
+  [
+    `${CONTAINERS}.securityContext.readOnlyRootFilesystem`,
+    "it affects only shell commands, so the image's own program runs as usual",
+    (isReadOnly, spec) => isReadOnly && hasProgramOnReadOnlyRoot(spec),
+  ],
   [`${CONTAINERS}.env.valueFrom.fileKeyRef`, 'the variable is empty'],
   [`${CONTAINERS}.lifecycle.postStart|preStop.httpGet|tcpSocket`, 'the hook does not run'],
   [`${CONTAINERS}.lifecycle.stopSignal`, 'the container gets SIGTERM'],
@@ -80,7 +86,6 @@ const POD_RULES: readonly FieldRule[] = [
   [`${CONTAINERS}.terminationMessagePolicy`, 'there is no termination message', isNot('File')],
   [`${CONTAINERS}.terminationMessagePath`, 'there is no termination message', isNot('/dev/termination-log')],
   [`${CONTAINERS}.volumeDevices`, 'there are no block devices'],
-  [`${CONTAINERS}.volumeMounts`, 'readOnly is ignored, so files stay writable', isReadOnlyMountOfWritableVolume],
   [`${CONTAINERS}.volumeMounts.subPathExpr`, 'the whole volume is mounted'],
   [`${PROBES}.exec.command`, 'a slow probe never times out', command => /\bsleep\b/.test(command.join(' '))],
   [`${PROBES}.grpc`, 'the probe only checks that the port is open'],
@@ -91,7 +96,6 @@ const POD_RULES: readonly FieldRule[] = [
   [`volumes.${OTHER_VOLUMES}`, 'the volume is an empty directory in each container'],
   ['volumes.emptyDir.sizeLimit', 'the pod is not evicted above it'],
   ['volumes.hostPath.type', 'the path is not checked', type => !['', 'DirectoryOrCreate'].includes(type)],
-  ['volumes.persistentVolumeClaim.readOnly', 'files stay writable'],
   ['volumes.projected.sources.clusterTrustBundle|podCertificate', 'the file is missing'],
 ]
 

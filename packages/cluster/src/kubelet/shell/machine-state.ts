@@ -33,6 +33,9 @@ export interface LoopCheckpoint {
   asked: number
 }
 
+/** Mounts by path. A file outside all of them is writable. */
+export type MountModes = Readonly<Record<string, 'ro' | 'rw'>>
+
 export interface ShellEnvironment {
   /** The checkpoint to resume from. */
   round?: LoopCheckpoint
@@ -44,6 +47,7 @@ export interface ShellEnvironment {
   memory?: number
   /** Initial files by path. */
   files?: Readonly<Record<string, string>>
+  mounts?: MountModes
   /** External file writes, sorted by time. */
   edits?: readonly FileEdit[]
   /** When each awaited host became available, in the order that the script waited for them. */
@@ -150,6 +154,7 @@ export function createMachine({
   memory = Infinity,
   round,
   files = {},
+  mounts = {},
   edits = [],
   found = [],
   replies = [],
@@ -193,6 +198,7 @@ export function createMachine({
       HOME: '/root',
     } as Record<string, string>,
     cwd,
+    mounts,
     host,
     user,
     address,

@@ -3,6 +3,7 @@ import type { Redirection } from './ast.ts'
 import type { ShellScope } from './expand.ts'
 import type { ShellMachine } from './machine-state.ts'
 import { expandToString } from './expand.ts'
+import { getParentPath, refuseWrite } from './read-only.ts'
 
 export interface ShellIo {
   input: string
@@ -42,11 +43,10 @@ export function applyRedirections(
       to[from] = to[Number(name)] ?? (() => {})
     } else if (path === '/dev/null' || path === '/dev/stdout' || path === '/dev/stderr') {
       to[from] = path === '/dev/null' ? () => {} : to[path === '/dev/stdout' ? 1 : 2]!
-    } else if (
-      machine.isDirectory(path) ||
-      (!machine.isDirectory(path.replace(/\/[^/]*$/, '') || '/') && !machine.isHidden(path))
-    ) {
+    } else if (machine.isDirectory(path) || (!machine.isDirectory(getParentPath(path)) && !machine.isHidden(path))) {
       io.err(`sh: can't create ${name}: ${machine.isDirectory(path) ? 'Is a directory' : 'nonexistent directory'}\n`)
+      return undefined
+    } else if (refuseWrite({ machine, io: { err: to[2]! } }, name, `sh: can't create ${name}`)) {
       return undefined
     } else {
       machine.write(path, how === '>>' ? (machine.read(path) ?? '') : '')

@@ -7,7 +7,7 @@ import { networkTools } from './utilities/network.ts'
 import { systemTools } from './utilities/system.ts'
 import { lineTools } from './utilities/text-filters.ts'
 
-const noOpCommands = 'chmod chown set trap true : umask sync ulimit kill'.split(' ')
+const noOpCommands = 'set trap true : umask sync ulimit kill'.split(' ')
 const unmodelledCommands =
   'df dig du find free ip less mount netstat top uptime vi watch apt apt-get apk pip ss traceroute nproc lsof strace'.split(
     ' ',

@@ -2,6 +2,7 @@
 import type { ShellUtility, UtilityContext } from './helpers.ts'
 import { globToRegex } from '../expand.ts'
 import { DIRECTORY_MARKER } from '../machine-state.ts'
+import { getParentPath, isReadOnly, refuseRemoval, refuseWrite } from '../read-only.ts'
 import {
   createPrintUtility,
   createUnmodelledUtility,
@@ -11,6 +12,8 @@ import {
   readInput,
 } from './helpers.ts'
 import { runTar } from './tar.ts'
+
+const joinPath = (folder: string, name: string) => `${folder.replace(/\/$/, '')}/${name}`
 
 const runLs: ShellUtility = (args, { machine, io }) => {
   const flags = getShortFlags(args)
@@ -39,7 +42,19 @@ const runLs: ShellUtility = (args, { machine, io }) => {
   return code
 }
 
-const runRm: ShellUtility = (args, { machine, io }) => {
+/** Removes a file, or a directory once its content is gone. Returns whether it did. */
+function removeTree(program: string, name: string, context: UtilityContext): boolean {
+  const { machine } = context
+  const path = machine.resolvePath(name)
+  const results = machine.list(path).map(child => removeTree(program, joinPath(name, child), context))
+  if (results.includes(false) || refuseRemoval(context, name, `${program}: can't remove '${name}'`)) return false
+
+  machine.write(path, undefined)
+  return true
+}
+
+const runRm: ShellUtility = (args, context) => {
+  const { machine, io } = context
   const flags = getShortFlags(args)
   let code = 0
   for (const name of getOperands(args)) {
@@ -52,33 +67,78 @@ const runRm: ShellUtility = (args, { machine, io }) => {
       }
       continue
     }
-    ;[...machine.under(path), path].forEach(each => machine.write(each, undefined))
+    if (!removeTree('rm', name, context)) code = 1
   }
   return code
 }
 
-function createCopyUtility(isMove: boolean): ShellUtility {
-  return (args, { machine, io }) => {
+type CopyProgram = 'cp' | 'ln' | 'mv'
+
+function refuseCopy(program: CopyProgram, from: string, to: string, context: UtilityContext): boolean {
+  const { machine } = context
+  const source = machine.resolvePath(from)
+  const target = machine.resolvePath(to)
+  if (program === 'ln') return refuseWrite(context, to, `ln: ${to}`)
+
+  // Between file systems, `mv` removes the target, copies, and then removes the source.
+  if (program === 'mv') {
+    const isRename = isReadOnly(machine, getParentPath(source)) === isReadOnly(machine, getParentPath(target))
+    if (isRename) return [from, to].some(name => refuseRemoval(context, name, `mv: can't rename '${from}'`))
+    if (machine.exists(target)) return refuseRemoval(context, to, `mv: can't remove '${to}'`)
+  }
+
+  return refuseWrite(context, to, `${program}: can't create ${machine.isDirectory(source) ? 'directory ' : ''}'${to}'`)
+}
+
+/** Returns whether it succeeded. */
+function copyTree(program: CopyProgram, from: string, to: string, context: UtilityContext): boolean {
+  const { machine } = context
+  const source = machine.resolvePath(from)
+  const target = machine.resolvePath(to)
+  if (refuseCopy(program, from, to, context)) return false
+
+  const results = [source, ...machine.under(source)].map(path => {
+    // A read-only mount may lie inside a writable target.
+    const suffix = path.slice(source.length)
+    if (refuseWrite(context, target + suffix, `${program}: can't create '${to}${suffix}'`)) return false
+
+    machine.write(target + suffix, machine.read(path) ?? DIRECTORY_MARKER)
+    return true
+  })
+
+  return !results.includes(false) && (program !== 'mv' || removeTree(program, from, context))
+}
+
+function createCopyUtility(program: CopyProgram): ShellUtility {
+  return (args, context) => {
+    const { machine, io } = context
     const names = getOperands(args)
     if (names.length < 2) {
-      io.err(`${isMove ? 'mv' : 'cp'}: missing file operand\n`)
+      io.err(`${program}: missing file operand\n`)
       return 1
     }
-    const target = machine.resolvePath(names.pop() ?? '')
+
+    const target = names.pop()!
+    const isFolder = machine.isDirectory(machine.resolvePath(target))
+    let code = 0
     for (const name of names) {
       const path = machine.resolvePath(name)
-      const to = machine.isDirectory(target) ? `${target}/${path.split('/').at(-1)}` : target
       if (!machine.exists(path)) {
-        io.err(`${isMove ? 'mv' : 'cp'}: can't ${isMove ? 'rename' : 'stat'} '${name}': No such file or directory\n`)
+        io.err(`${program}: can't ${program === 'mv' ? 'rename' : 'stat'} '${name}': No such file or directory\n`)
         return 1
       }
-      for (const each of [path, ...machine.under(path)]) {
-        const text = machine.read(each)
-        machine.write(to + each.slice(path.length), text ?? DIRECTORY_MARKER)
-        if (isMove) machine.write(each, undefined)
-      }
+      if (!copyTree(program, name, isFolder ? joinPath(target, path.split('/').at(-1)!) : target, context)) code = 1
     }
-    return 0
+    return code
+  }
+}
+
+/** Modes and owners aren't modelled, so only a read-only mount has an effect. */
+function createAttributeUtility(program: string): ShellUtility {
+  return (args, context) => {
+    // The mode or owner comes first, and may start with a dash, as in `chmod -x`.
+    const names = args.filter(arg => !/^-[Rcfhv-]+$/.test(arg)).slice(1)
+    return Number(names.filter(name => refuseWrite(context, name, `${program}: ${name}`)).length > 0)
   }
 }
 
@@ -86,31 +146,40 @@ export const fileTools: Readonly<Record<string, ShellUtility>> = {
   ls: runLs,
   tar: runTar,
   rm: runRm,
-  cp: createCopyUtility(false),
-  ln: createCopyUtility(false),
-  mv: createCopyUtility(true),
+  cp: createCopyUtility('cp'),
+  ln: createCopyUtility('ln'),
+  mv: createCopyUtility('mv'),
+  chmod: createAttributeUtility('chmod'),
+  chown: createAttributeUtility('chown'),
   cat: (args, context) => {
     const { text, code } = readInput('cat', getOperands(args), context)
     context.io.out(text)
     return code
   },
-  mkdir: (args, { machine, io }) => {
+  mkdir: (args, context) => {
+    const { machine, io } = context
     for (const name of getOperands(args)) {
       const path = machine.resolvePath(name)
       if (machine.exists(path) && !getShortFlags(args).has('p')) {
         io.err(`mkdir: can't create directory '${name}': File exists\n`)
         return 1
       }
-      if (!machine.exists(path)) machine.write(path, DIRECTORY_MARKER)
+      if (machine.exists(path)) continue
+      if (refuseWrite(context, name, `mkdir: can't create directory '${name}'`)) return 1
+
+      machine.write(path, DIRECTORY_MARKER)
     }
     return 0
   },
-  touch: (args, { machine }) => {
-    getOperands(args)
-      .map(machine.resolvePath)
-      .filter(path => !machine.exists(path))
-      .forEach(path => machine.write(path, ''))
-    return 0
+  touch: (args, context) => {
+    const { machine } = context
+    let code = 0
+    for (const name of getOperands(args)) {
+      const path = machine.resolvePath(name)
+      if (refuseWrite(context, name, `touch: ${name}`)) code = 1
+      else if (!machine.exists(path)) machine.write(path, '')
+    }
+    return code
   },
   basename: createPrintUtility((_, [path = '', end = '']) =>
     path

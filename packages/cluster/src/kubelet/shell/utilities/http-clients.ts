@@ -4,13 +4,15 @@
  */
 import type { HttpRequest, NetworkReply, NetworkRequest } from '../../../http.ts'
 import { formatHttpStatus, getResponseHeaders } from '../../../http.ts'
+import { READ_ONLY_ERROR } from '../read-only.ts'
 import { expandEscapes, joinLines } from './helpers.ts'
 
 /** Standard output, standard error, an optional file to save, and the exit code. */
 export interface HttpClientResult {
   out?: string
   err?: string
-  save?: { file: string; text: string }
+  /** `readOnly` is the result if the file can't be written. */
+  save?: { file: string; text: string; readOnly: HttpClientResult }
   code: number
 }
 
@@ -190,6 +192,8 @@ export function parseCurl(args: readonly string[]): HttpCall | HttpClientResult 
       const body = isFailure || hasFlag('I') ? '' : http.body
       const text = (hasFlag('I') || hasFlag('i') ? head.map(line => `${line}\r\n`).join('') : '') + body
       const file = options.o
+      const warning = hasFlag('s') ? '' : `Warning: Failed to open the file ${file}: ${READ_ONLY_ERROR}\n`
+      const failure = hasFlag('s') && !hasFlag('S') ? '' : 'curl: (23) Failure writing output to destination\n'
       return {
         out:
           (file === undefined || file === '-' ? text : '') +
@@ -197,7 +201,8 @@ export function parseCurl(args: readonly string[]): HttpCall | HttpClientResult 
         ...(hasFlag('v')
           ? { err: joinLines(diagnostics) }
           : isFailure && !hasFlag('s') && { err: `curl: (22) The requested URL returned error: ${http.status}\n` }),
-        ...(file !== undefined && file !== '-' && { save: { file, text } }),
+        ...(file !== undefined &&
+          file !== '-' && { save: { file, text, readOnly: { err: warning + failure, code: 23 } } }),
         code: isFailure ? 22 : 0,
       }
     },
@@ -282,8 +287,9 @@ export function parseWget(args: readonly string[]): HttpCall | HttpClientResult 
         ? ''
         : `${connectingLine}${isOut ? 'writing to stdout' : `saving to '${file}'`}\n` +
           `${bar}${isOut ? 'written to stdout' : `'${file}' saved`}\n`
+      const failure = `${hasFlag('q') ? '' : connectingLine}wget: can't open '${file}': ${READ_ONLY_ERROR}\n`
       return {
-        ...(isOut ? { out: http.body } : { save: { file, text: http.body } }),
+        ...(isOut ? { out: http.body } : { save: { file, text: http.body, readOnly: { err: failure, code: 1 } } }),
         ...(diagnostics && { err: diagnostics }),
         code: 0,
       }

@@ -4,6 +4,7 @@ import type { ShellUtility, UtilityContext } from './helpers.ts'
 import type { HttpCall, HttpClientResult } from './http-clients.ts'
 import { CLUSTER_DNS_IP } from '../machine-state.ts'
 import { createDatePlaceholder } from '../output-placeholders.ts'
+import { isReadOnly } from '../read-only.ts'
 import { createUnmodelledUtility, getOperands, getOptionValue, joinLines } from './helpers.ts'
 import { parseCurl, parseWget } from './http-clients.ts'
 
@@ -16,13 +17,16 @@ function createHttpClient(read: (args: readonly string[]) => HttpCall | HttpClie
     const { machine, io } = context
     const call = read(args)
     if ('question' in call && machine.waiting) return checkAvailability(context, call.question)
-    const { out, err, save, code } =
+    const result =
       'question' in call
         ? call.formatReply(
             machine.ask(call.question, call.patience),
             createDatePlaceholder(['+%a, %d %b %Y %T GMT'], machine.time),
           )
         : call
+    const isRefused = result.save && isReadOnly(machine, machine.resolvePath(result.save.file))
+    const { out, err, save, code } = isRefused ? result.save!.readOnly : result
+
     if (err) io.err(err)
     if (out) io.out(out)
     if (save && save.file !== '/dev/null') machine.write(machine.resolvePath(save.file), save.text)

@@ -1,4 +1,6 @@
 /** The `s`, `p`, `d` and `q` commands of sed, with addresses and ranges. */
+import type { UtilityContext } from './helpers.ts'
+import { getParentPath, refuseRemoval, refuseWrite } from '../read-only.ts'
 import { expandEscapes, joinLines, readInput, splitLines } from './helpers.ts'
 import { defineUtility, UnmodelledArgumentsError } from './options.ts'
 import { compilePosixRegex } from './regex.ts'
@@ -62,6 +64,15 @@ function editLines(lines: readonly string[], script: string, isExtended: boolean
   return output
 }
 
+/** `-i` writes a temporary file beside the original, and renames it. Its suffix is random in the real sed. */
+function refuseInPlaceEdit(name: string, context: UtilityContext): boolean {
+  const folder = getParentPath(context.machine.resolvePath(name))
+  return (
+    refuseWrite(context, folder, `sed: can't create temp file '${name}XXXXXX'`) ||
+    refuseRemoval(context, name, `sed: can't move '${name}XXXXXX' to '${name}'`)
+  )
+}
+
 export const runSed = defineUtility('sed', 'Einre:', ({ has, getAll, operands }, context) => {
   const script = (has('e') ? getAll('e') : operands.splice(0, 1)).join(';')
   let exitCode = 0
@@ -70,6 +81,7 @@ export const runSed = defineUtility('sed', 'Einre:', ({ has, getAll, operands },
     const edited = joinLines(editLines(splitLines(text), script, has('E') || has('r'), has('n')))
     exitCode ||= code
     if (!has('i')) context.io.out(edited)
+    else if (!code && refuseInPlaceEdit(files[0]!, context)) return 1
     else if (text) context.machine.write(context.machine.resolvePath(files[0]!), edited)
   }
   return exitCode

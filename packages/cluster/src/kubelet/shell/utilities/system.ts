@@ -2,14 +2,18 @@
 import type { ShellUtility } from './helpers.ts'
 import { RunsForeverSignal } from '../machine-state.ts'
 import { createDatePlaceholder } from '../output-placeholders.ts'
+import { refuseWrite } from '../read-only.ts'
 import { createPrintUtility, parseByteSize, parseDurationMs } from './helpers.ts'
 
 export const systemTools: Readonly<Record<string, ShellUtility>> = {
   date: createPrintUtility(({ machine }, args) => createDatePlaceholder(args, machine.time)),
-  dd: (args, { machine }) => {
+  dd: (args, { machine, io }) => {
     const getValue = (name: string) => args.find(arg => arg.startsWith(`${name}=`))?.slice(name.length + 1)
+    const file = getValue('of')
+    if (file && refuseWrite({ machine, io }, file, `dd: can't open '${file}'`)) return 1
+
     // One block is held in memory. On /dev/shm, the whole output is.
-    const isInMemory = getValue('of')?.startsWith('/dev/shm')
+    const isInMemory = file?.startsWith('/dev/shm')
     if (getValue('if') === '/dev/zero')
       machine.allocate(
         parseByteSize(getValue('bs') ?? '512') * (isInMemory ? Number(getValue('count') ?? Infinity) : 1),

@@ -5,6 +5,7 @@
 import type { ShellUtility, UtilityContext } from './helpers.ts'
 import { DIRECTORY_MARKER } from '../machine-state.ts'
 import { resolveTimes } from '../output-placeholders.ts'
+import { refuseWrite } from '../read-only.ts'
 import { decodeBytes, encodeText } from '../utf8-codec.ts'
 import { createUnmodelledUtility } from './helpers.ts'
 
@@ -77,9 +78,13 @@ function extractArchive(to: string, { machine, io }: UtilityContext): number {
     const size = Number.parseInt(readField(at + 124, 12).trim() || '0', 8)
     const kind = readField(at + 156, 1)
     const path = machine.resolvePath(`${to}/${name}`)
-    if (kind === '5' && !machine.exists(path)) machine.write(path, DIRECTORY_MARKER)
-    else if (kind === '0' || kind === '')
-      machine.write(path, decodeBytes(archive.subarray(at + BLOCK_SIZE, at + BLOCK_SIZE + size)))
+    const isNewFolder = kind === '5' && !machine.exists(path)
+    const isFile = kind === '0' || kind === ''
+    const action = isFile ? 'remove old file' : 'make dir'
+    if ((isFile || isNewFolder) && refuseWrite({ machine, io }, path, `tar: can't ${action} ${name}`)) return 1
+
+    if (isNewFolder) machine.write(path, DIRECTORY_MARKER)
+    else if (isFile) machine.write(path, decodeBytes(archive.subarray(at + BLOCK_SIZE, at + BLOCK_SIZE + size)))
     at += BLOCK_SIZE + Math.ceil(size / BLOCK_SIZE) * BLOCK_SIZE
   }
   return 0

@@ -2,6 +2,7 @@
 import type { ShellUtility } from './helpers.ts'
 import { RunsForeverSignal } from '../machine-state.ts'
 import { resolveTimes } from '../output-placeholders.ts'
+import { refuseWrite } from '../read-only.ts'
 import { decodeBytes, encodeText } from '../utf8-codec.ts'
 import { runAwk } from './awk.ts'
 import { runGrep } from './grep.ts'
@@ -208,11 +209,13 @@ export const lineTools: Readonly<Record<string, ShellUtility>> = {
     return 0
   },
   tee: (args, { machine, io }) => {
+    let code = 0
     for (const name of getOperands(args)) {
       const path = machine.resolvePath(name)
-      machine.write(path, (args.includes('-a') ? (machine.read(path) ?? '') : '') + io.input)
+      if (refuseWrite({ machine, io }, name, `tee: ${name}`)) code = 1
+      else machine.write(path, (args.includes('-a') ? (machine.read(path) ?? '') : '') + io.input)
     }
     io.out(io.input)
-    return 0
+    return code
   },
 }

@@ -61,3 +61,25 @@ it('refuses to exec in a completed pod', async () => {
     errors: expect.stringContaining('cannot exec into a container in a completed pod; current phase is Succeeded'),
   })
 })
+
+it('restarts the Deployments that are not paused, but only once in a second', async () => {
+  const cluster = startCluster({ nodes: 1 })
+  await cluster.kubectl('create deployment api --image=nginx')
+  await cluster.kubectl('create deployment web --image=nginx')
+  await cluster.kubectl('rollout pause deployment/api')
+  const paused = `error: deployments.apps "api" can't restart paused deployment (run rollout resume first)\n`
+  const tooSoon =
+    'failed to create patch for web: if restart has already been triggered within the past second, ' +
+    'please wait before attempting to trigger another\n'
+
+  expect(await cluster.kubectl('rollout restart deployment')).toMatchObject({
+    code: 1,
+    output: 'deployment.apps/web restarted\n',
+    errors: paused,
+  })
+  expect((await cluster.kubectl('rollout restart deployment')).errors).toBe(paused + tooSoon)
+  expect((await cluster.kubectl('rollout restart deployment/web')).errors).toBe(`error: ${tooSoon}`)
+
+  cluster.pass(1_000)
+  expect((await cluster.kubectl('rollout restart deployment/web')).code).toBe(0)
+})

@@ -12,6 +12,9 @@ export class UsageError extends Error {
 /** A usage error after which kubectl points to the command's help. Models UsageErrorf. */
 export class ArgumentError extends UsageError {}
 
+/** Printed without `error: ` if it is one of several errors. Models MultipleErrors. */
+export class AggregatedError extends UsageError {}
+
 /** The real kubectl can do this, and the built-in one can't. */
 export class NotModelledError extends UsageError {
   constructor(what: string) {
@@ -73,4 +76,11 @@ export function formatKubectlError(error: unknown): string {
   }
   if (reason === 'Unauthorized') return `error: You must be logged in to the server (${message})`
   return `Error from server${reason ? ` (${reason})` : ''}: ${what ? `${what}: ` : ''}${message}`
+}
+
+/** Formats the errors that a command collected, one per line. */
+export function formatKubectlErrors(errors: readonly unknown[]): string {
+  return errors
+    .map(error => (errors.length > 1 && error instanceof AggregatedError ? error.message : formatKubectlError(error)))
+    .join('\n')
 }

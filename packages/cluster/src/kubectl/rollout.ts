@@ -11,7 +11,7 @@ import { LAST_APPLIED_ANNOTATION } from './apply.ts'
 import { callApi, listAndWatch } from './command-context.ts'
 import { writePodTemplate } from './describe/containers.ts'
 import { DescribeWriter } from './describe/writer.ts'
-import { NotModelledError, UsageError } from './errors.ts'
+import { AggregatedError, ApiStatusError, NotModelledError, UsageError } from './errors.ts'
 import { toGoJson } from './printers.ts'
 import {
   CHANGE_CAUSE_ANNOTATION,
@@ -24,6 +24,7 @@ import { buildApiPath, fetchTargetObjects, getQualifiedKind, getQualifiedResourc
 import { alignColumns, describeLayout } from './tabwriter.ts'
 
 const STRATEGIC_MERGE_PATCH = 'application/strategic-merge-patch+json'
+const RESTARTED_AT_ANNOTATION = 'kubectl.kubernetes.io/restartedAt'
 const rolloutKinds = ['Deployment', 'DaemonSet', 'StatefulSet']
 
 /** Without a name, selects all objects of the type. @throws {UsageError} for kinds that have no rollouts */
@@ -181,43 +182,53 @@ async function runUndo(context: CommandContext): Promise<void> {
   }
 }
 
+/** Reports why a workload can't be changed. kubectl still goes on with the others. */
+function reportUnchanged({ errors }: CommandContext, { resource, object }: TargetObject, reason: string): void {
+  errors.push(new UsageError(`${getQualifiedResource(resource)} ${JSON.stringify(object.metadata.name)} ${reason}`))
+}
+
+/** Prints `outcome` after the workload's name, or reports why the patch failed. */
+async function patchWorkload(
+  context: CommandContext,
+  { resource, object: { metadata } }: TargetObject,
+  spec: Unstructured,
+  outcome: string,
+): Promise<void> {
+  const path = buildApiPath(resource, metadata.namespace, metadata.name)
+  try {
+    await callApi(context, 'PATCH', path, { type: STRATEGIC_MERGE_PATCH, body: { spec } })
+    context.print(`${getQualifiedKind(resource)}/${metadata.name} ${outcome}`)
+  } catch (error) {
+    if (!(error instanceof ApiStatusError)) throw error
+    context.errors.push(new AggregatedError(`failed to patch: ${error.message}`))
+  }
+}
+
 async function runRestart(context: CommandContext): Promise<void> {
   // kubectl omits fractional seconds.
   const restartedAt = new Date(context.api.now()).toISOString().replace(/\.\d+/, '')
-  for (const {
-    resource,
-    object: { metadata, spec },
-  } of await fetchWorkloads(context)) {
+  const template = { metadata: { annotations: { [RESTARTED_AT_ANNOTATION]: restartedAt } } }
+
+  for (const workload of await fetchWorkloads(context)) {
+    const { metadata, spec } = workload.object
     if (spec.paused) {
-      throw new UsageError(
-        `${getQualifiedResource(resource)} ${JSON.stringify(metadata.name)} ` +
-          `can't restart paused deployment (run rollout resume first)`,
-      )
+      reportUnchanged(context, workload, "can't restart paused deployment (run rollout resume first)")
+    } else if (spec.template.metadata.annotations?.[RESTARTED_AT_ANNOTATION] === restartedAt) {
+      const advice =
+        'if restart has already been triggered within the past second, please wait before attempting to trigger another'
+      context.errors.push(new AggregatedError(`failed to create patch for ${metadata.name}: ${advice}`))
+    } else {
+      await patchWorkload(context, workload, { template }, 'restarted')
     }
-    await callApi(context, 'PATCH', buildApiPath(resource, metadata.namespace, metadata.name), {
-      type: STRATEGIC_MERGE_PATCH,
-      body: { spec: { template: { metadata: { annotations: { 'kubectl.kubernetes.io/restartedAt': restartedAt } } } } },
-    })
-    context.print(`${getQualifiedKind(resource)}/${metadata.name} restarted`)
   }
 }
 
 function createPauseCommand(paused: boolean) {
   return async (context: CommandContext): Promise<void> => {
-    for (const {
-      resource,
-      object: { metadata, spec },
-    } of await fetchWorkloads<Stored<Deployment>>(context, ['Deployment'])) {
-      if ((spec.paused ?? false) === paused) {
-        throw new UsageError(
-          `${getQualifiedResource(resource)} ${JSON.stringify(metadata.name)} is ${paused ? 'already' : 'not'} paused`,
-        )
-      }
-      await callApi(context, 'PATCH', buildApiPath(resource, metadata.namespace, metadata.name), {
-        type: STRATEGIC_MERGE_PATCH,
-        body: { spec: { paused: paused || null } },
-      })
-      context.print(`${getQualifiedKind(resource)}/${metadata.name} ${paused ? 'paused' : 'resumed'}`)
+    for (const workload of await fetchWorkloads(context, ['Deployment'])) {
+      if ((workload.object.spec.paused ?? false) === paused)
+        reportUnchanged(context, workload, `is ${paused ? 'already' : 'not'} paused`)
+      else await patchWorkload(context, workload, { paused: paused || null }, paused ? 'paused' : 'resumed')
     }
   }
 }

@@ -12,6 +12,7 @@ import type { ParsedFlags } from './flags.ts'
 import leven from 'leven'
 import { applyFlags, runApply } from './apply.ts'
 import { canIFlags, runCanI } from './auth.ts'
+import { autoscaleFlags, runAutoscale } from './autoscale.ts'
 import { parseCommandLine } from './command-line.ts'
 import { configCommands } from './config.ts'
 import { createCommands, createFlags, runCreate } from './create.ts'
@@ -20,7 +21,14 @@ import { deleteFlags, runDelete } from './delete.ts'
 import { describeFlags, runDescribe } from './describe.ts'
 import { cordonFlags, drainFlags, runCordon, runDrain, runUncordon } from './drain.ts'
 import { runEdit } from './edit.ts'
-import { ArgumentError, ExitCodeError, formatKubectlError, NotModelledError, UsageError } from './errors.ts'
+import {
+  ArgumentError,
+  ExitCodeError,
+  formatKubectlError,
+  formatKubectlErrors,
+  NotModelledError,
+  UsageError,
+} from './errors.ts'
 import { execFlags, runExec } from './exec.ts'
 import { explainFlags, runExplain } from './explain.ts'
 import { exposeFlags, runExpose } from './expose.ts'
@@ -39,6 +47,7 @@ import { runSetEnv, setEnvFlags } from './set-env.ts'
 import { runSetImage, setImageFlags } from './set-image.ts'
 import { runSetResources, setResourcesFlags } from './set-resources.ts'
 import { runSetSelector, setSelectorFlags } from './set-selector.ts'
+import { topCommands } from './top.ts'
 import { runWait, waitFlags } from './wait.ts'
 
 /** Keyed by command path, such as `rollout status`. */
@@ -46,6 +55,7 @@ export const commands: Readonly<Record<string, KubectlCommand>> = {
   'get': { flags: getFlags, run: runGet },
   'delete': { flags: deleteFlags, run: runDelete },
   'scale': { flags: scaleFlags, run: runScale },
+  'autoscale': { flags: autoscaleFlags, run: runAutoscale },
   'apply': { flags: applyFlags, run: runApply },
   'create': { flags: createFlags, run: runCreate },
   ...createCommands,
@@ -73,6 +83,7 @@ export const commands: Readonly<Record<string, KubectlCommand>> = {
   'events': { flags: eventsFlags, run: runEvents },
   'explain': { flags: explainFlags, run: runExplain },
   'wait': { flags: waitFlags, run: runWait },
+  ...topCommands,
   ...miscCommands,
 }
 
@@ -197,7 +208,7 @@ async function runCommand(
     throw new UsageError(`${error.message}\n${help}`, { cause: error })
   })
   const { errors } = context
-  if (errors.length) throw new AggregateError(errors, errors.map(formatKubectlError).join('\n'))
+  if (errors.length) throw new AggregateError(errors, formatKubectlErrors(errors))
 }
 
 /** Runs kubectl with arguments that a shell has expanded, and returns its exit code. User errors are printed. */

@@ -45,6 +45,12 @@ const sceneSteps: Record<string, string> = JSON.parse(readText(FIXTURES, 'scene-
 /** Without a user's captions, the talk's watch opens with other topics. */
 const replaceWatchOpening = (steps: string) => steps.replace(/^created cached /, 'polling opened ')
 
+/** Up to 0.14.0, a pod in short form could end with a second replica. */
+function omitExtraReplica(steps: string, pod: unknown): string {
+  const isShortForm = typeof pod === 'object' && pod !== null && !Array.isArray(pod) && !('kind' in pod)
+  return isShortForm ? steps.replace(/(?<= bound:\S+) \S+$/, '') : steps
+}
+
 /** Each tag's attributes. Bound ones are JSON. */
 function listTags(component: string): Record<string, any>[] {
   const lines = readText(FIXTURES, '8beba6ae/tags.md').split('\n')
@@ -96,7 +102,8 @@ it.each(sceneTagsByRelease.flat())('plays the released steps of $tag', async ({ 
 
   const captions = chapters.flatMap(({ frames }) => frames.map(({ caption }) => caption))
   const played = captions.map(({ key, params }) => [key.split('.').at(-1), params?.node].filter(Boolean).join(':'))
-  expect(played.join(' ')).toBe(tag.includes('captions') ? steps : replaceWatchOpening(steps))
+  const expected = omitExtraReplica(steps, props?.pod)
+  expect(played.join(' ')).toBe(tag.includes('captions') ? expected : replaceWatchOpening(expected))
 })
 
 it('accepts the released tags on a custom slide without a warning', async () => {

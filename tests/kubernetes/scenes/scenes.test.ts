@@ -54,8 +54,9 @@ describe.each(scenes)('the scene %s', { tags: 'slow' }, (_, scene) => {
     }
   })
 
-  it('prints the step that sets up the scene', () => {
-    expect(drawings[0]!.isPrinted).toBe(true)
+  it('prints the step that sets up the scene, unless its last step explains a decision alone', () => {
+    const isOwnDecision = scene.name === 'scheduler-decision' && !allScenes.includes(scene)
+    expect(drawings.at(isOwnDecision ? -1 : 0)!.isPrinted).toBe(true)
   })
 
   it('is JSON-serializable and deterministic', () => {

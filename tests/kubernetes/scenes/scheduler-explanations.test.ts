@@ -187,7 +187,8 @@ describe('replicas', { tags: 'slow' }, () => {
   })
 
   it('of the short form show its anti-affinity', () => {
-    const frames = playScene(scene, { nodes, pod: { name: 'web', ...createAntiAffinity('web', HOSTNAME) } })
+    const pod = { name: 'web', ...createAntiAffinity('web', HOSTNAME) }
+    const frames = playScene(scene, { nodes, pod, shownReplicas: 2 })
     expect(readStep(frames, 'next-only')['a/verdict']).toBe('web is here')
   })
 

@@ -66,14 +66,15 @@ describe('preferred labels', () => {
       labels: { disk },
     }))
     const affinity = createAffinity(undefined, [[1, createTerm('disk', 'In', 'hdd')]])
-    const { caption, parts } = drawInEnglish(playScene(scene, { nodes, pod: { affinity, cpu: 4 } })).at(-1)!
+    const frames = playScene(scene, { nodes, pod: { affinity, cpu: 4 }, shownReplicas: 2 })
+    const { caption, parts } = drawInEnglish(frames).at(-1)!
     expect(caption).toContain('avoids B’s node')
     expect(parts.find(({ id }) => id === 'n0/verdict')!.marks).toContain('has B')
   })
 
   it('make the longest scene, for which the component reserves clicks', () => {
     const { length } = play({ ...pod, nodeSelector: { 'kubernetes.io/os': 'linux' } })
-    expect(length).toBe(8)
+    expect(length).toBe(7)
     expect(length).toBeLessThanOrEqual(getMaxSteps('scheduler-decision'))
   })
 })
@@ -83,8 +84,10 @@ it.each([
   ['db-0', 'db-1'],
   ['web-01', 'web-02'],
 ])('calls the pod %s and the next replica %s', (name, next) => {
-  expect(drawInEnglish(play({ name }))[0]!.caption).toContain(`Pod ${name} is Pending`)
-  expect(getChart({ name }, 'next').pod.name).toBe(next)
+  const frames = playScene(scene, { nodes: LABELLED_NODES, pod: { name }, shownReplicas: 2 })
+
+  expect(drawInEnglish(frames)[0]!.caption).toContain(`Pod ${name} is Pending`)
+  expect(frames.at(-1)!.chart).toMatchObject({ stage: 'next', pod: { name: next } })
 })
 
 it.each([

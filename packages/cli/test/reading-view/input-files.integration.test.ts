@@ -73,7 +73,7 @@ it('captions a custom slide’s figure in the language of its tag', async () => 
   enterProject({ 'talk.md': createArticle(`Text.\n\n${INCLUDE}`), 'a.slide.md': TAG.replace('/>', 'lang="fr" />') })
   const { pages } = await compileOutputs()
 
-  for (const page of pages) expect(page).toContain('Le pod zebra est Pending')
+  for (const page of pages) expect(page).toContain('zebra va sur')
 })
 
 const WATCH = createWatch(['./pod.yaml'], 'kubectl apply -f pod.yaml')

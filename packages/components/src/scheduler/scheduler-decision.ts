@@ -25,35 +25,6 @@ export default defineScene<SchedulingInput>({
   read: readSchedulingInput,
   loadVariant: async input =>
     isLabInput('scheduler-decision', input) ? (await import('./lab/scheduler-lab.ts')).default : undefined,
-  printedSteps: [
-    'pending',
-    'required',
-    'filter',
-    'preempt',
-    'nothing-fits',
-    'free',
-    'free-tied',
-    'preferred',
-    'total',
-    'weighted',
-    'tied',
-    'bound',
-    'spread',
-    'next',
-    'next-only',
-    'next-preempt',
-    'next-pending',
-    'only-preferred',
-    'node-name',
-    'no-such-node',
-    'admission',
-    'admitted',
-    'not-admitted',
-    'needs-eviction',
-    'daemon',
-    'daemon-filter',
-    'next-daemon',
-  ],
 
   script(input, show, warn) {
     const isBrief = !(input.points ?? input.hasCaptions)
@@ -66,8 +37,10 @@ export default defineScene<SchedulingInput>({
     const general = [...firstSteps, ...explainFurtherReplicas(selectReplicas(others, firstSteps, isShortForm), isBrief)]
     const steps = isTalk ? tellTalkStory(general, recorded[1]) : general
 
-    // The short form's second replica is an example, which the author didn't write.
-    const still = steps.at(isShortForm ? firstSteps.length - 1 : -1)
+    // A pod's last step has the reasons too, so it is enough for the PDF. The example tells them one by one.
+    const decisions = steps.slice(firstSteps.length - 1)
+    const printed = input.isExample ? steps : decisions
+    const still = decisions.at(isShortForm ? 0 : -1)
 
     for (const step of steps) {
       const { caption, params, chart, snapshot } = step
@@ -79,6 +52,7 @@ export default defineScene<SchedulingInput>({
           actors: [{ id: 'kube-scheduler', state: 'works' }],
           nodes: chart.nodes.map(({ name, cpu }) => ({ id: name, capacity: { cpu } })),
           chart,
+          ...(printed.includes(step) && { isPrinted: true }),
           ...(step === still && { isStill: true }),
         },
       )
@@ -91,7 +65,7 @@ function omitMessages(snapshot: Step['snapshot']): Step['snapshot'] {
   return { ...snapshot, messages: [], cards: snapshot.cards?.map(card => ({ ...card, by: undefined })) }
 }
 
-/** The short form has a second replica only to show how the first one changed the totals, or keeps it off a node. */
+/** The example has a second replica only to show how the first one changed the totals, or keeps it off a node. */
 function selectReplicas(replicas: RecordedPod[], firstSteps: readonly Step[], isShortForm: boolean): RecordedPod[] {
   const { stage, target } = firstSteps.at(-1)!.chart
   if (stage === 'unschedulable' && !target) return []

@@ -161,6 +161,38 @@ describe('the last page', () => {
   })
 })
 
+describe('the PDF', () => {
+  const listPages = (input?: object) => drawInEnglish(playScene(scene, input)).filter(({ isPrinted }) => isPrinted)
+
+  it.each([{}, { hasCaptions: true }, { points: true }])('ends with the only pod that was written: %j', options => {
+    const nodes = createNodes({ ...GPU_TAINT, requested: { cpu: 2 } }, {})
+    const input = { nodes, pod: { name: 'train', cpu: 1, ...TOLERANT }, ...options }
+    const steps = drawInEnglish(playScene(scene, input))
+
+    expect(JSON.stringify(steps)).not.toContain('train-2')
+    expect(listPages(input)).toEqual([steps.at(-1)])
+    expect(readPage(steps.at(-1)!).caption).toContain('train goes to n2')
+  })
+
+  it('has a page for each replica', () => {
+    const pod = createDeployment('web', 3, createSpec({ cpu: 3 }))
+    const captions = listPages({ nodes: createNodes({}, {}), pod }).map(page => readPage(page).caption)
+
+    expect(captions).toEqual(
+      [/web-1 goes/, /web-2 goes/, /web-3 stays Pending/].map(text => expect.stringMatching(text)),
+    )
+  })
+
+  it('has the victim on a preemption’s only page', () => {
+    const input = { nodes: createNodes({}), pods: [{ name: 'batch', node: 'n1', cpu: 3 }], pod: { priority: 10 } }
+    expect(listPages(input).map(readPage)).toMatchObject([{ 'n1/pod/batch': 'batch · priority 0' }])
+  })
+
+  it('has all six steps of the talk’s example', () => {
+    expect(listPages()).toHaveLength(6)
+  })
+})
+
 describe('replicas with preferred labels', () => {
   const readReplica = (index: number) => readPage(drawInEnglish(playScene(scene, PREFERRING_REPLICAS)).at(index)!)
 

@@ -47,6 +47,7 @@ describe('a NoExecute taint', () => {
         createPod('mirror', spec, { annotations: { 'kubernetes.io/config.mirror': '1' } }),
         { name: 'short', node: 'a' },
       ],
+      shownReplicas: 2,
     })
 
     expect(pods.map(({ evictedPods }) => listNames(evictedPods))).toEqual([['plain'], ['plain']])
@@ -79,7 +80,6 @@ describe('listed replicas', () => {
   const pod = { name: 'web-4', cpu: '250m', memory: '256Mi', labels }
 
   it.each([
-    { pod },
     { pod, shownReplicas: 2 },
     { pod: createStatefulSet(6) },
     { pod: { ...createDeployment(6), kind: 'ReplicaSet' } },

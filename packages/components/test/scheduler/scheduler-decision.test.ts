@@ -85,7 +85,7 @@ describe("the scheduler's decision", () => {
       { name: 'a', cpu: 64, memory: '128Gi' },
       { name: 'b', cpu: 4, memory: '8Gi', taints: ['old:PreferNoSchedule'] },
     ]
-    expect(getCaptions(playScene(scene, { nodes })).at(-1)).toMatch(
+    expect(getCaptions(playScene(scene, { nodes, shownReplicas: 2 })).at(-1)).toMatch(
       /^Replica C goes to a: it has fewer taints to avoid than b/,
     )
   })

@@ -25,8 +25,6 @@ export interface SceneFrame extends FrameContent {
   time: number
   /** The step has a checkpoint, so interactive mode can continue from it. */
   runs?: true
-  /** The step is part of the printed summary of the scene. */
-  isPrinted?: true
   /** One or two short sentences on what happened and why: `scenes.<scene>.captions.<key>`. */
   caption: Phrase
   /** What the scene simplifies. Set on the last frame, or wherever the script provides it. */
@@ -43,6 +41,8 @@ export interface SceneFrame extends FrameContent {
 export interface FrameContent {
   /** The step to show where there are no clicks, as in the overview. Defaults to the last. */
   isStill?: boolean
+  /** The step is part of the printed summary of the scene, like those in `printedSteps`. */
+  isPrinted?: true
   /** The components in this scene. Those idle in this step are grey. */
   actors?: readonly Actor[]
   cards?: readonly Card[]

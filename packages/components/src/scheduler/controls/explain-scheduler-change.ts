@@ -19,13 +19,11 @@ function createPhrase(key: string, params?: Phrase['params']): Phrase {
   return { key: `scene.change.${key}`, params }
 }
 
-/** Leaves out the second replica that a short form shows as an example. Pending replicas at the end share a step. */
-function listPlacements(frames: readonly SceneFrame[], replicas: number): Placement[] {
-  return frames
-    .flatMap(({ chart }, step) =>
-      chart?.type === 'scheduling' && PLACEMENT_STAGES.includes(chart.stage) ? [{ step, chart }] : [],
-    )
-    .slice(0, replicas)
+/** Pending replicas at the end share a step. */
+function listPlacements(frames: readonly SceneFrame[]): Placement[] {
+  return frames.flatMap(({ chart }, step) =>
+    chart?.type === 'scheduling' && PLACEMENT_STAGES.includes(chart.stage) ? [{ step, chart }] : [],
+  )
 }
 
 function describeChange(options: SchedulerOptions, state: ControlState, pod: string): Phrase {
@@ -71,8 +69,8 @@ export function explainSchedulerChange(
 ): { step: number; caption: Phrase } {
   const { replicas } = getSettings(options, state)
   const isAdded = parseChange(state.at(-1)!).name === 'replicas'
-  const before = listPlacements(frames.before, replicas)
-  const after = listPlacements(frames.after, replicas)
+  const before = listPlacements(frames.before)
+  const after = listPlacements(frames.after)
 
   if (state.at(-1) === 'points') {
     const totalStep = frames.after.findIndex(({ chart }) => chart?.type === 'scheduling' && chart.stage === 'total')

@@ -48,6 +48,9 @@ export interface SchedulingInput extends Omit<Workload, 'replicas'> {
   warnings: Parameters<InputWarn>[]
 }
 
+/** The second one shows how the first changes the decision. */
+const EXAMPLE_REPLICAS = 2
+
 export const FIELD_NAMES = (Object.keys(SCHEDULER_PROPS) as (keyof typeof SCHEDULER_PROPS)[]).filter(
   name => name !== 'prebuilt',
 )
@@ -102,7 +105,9 @@ export function readSchedulingInput(input: unknown): SchedulingInput {
 
   const listed = omitScheduledPod(running, workload, warn).map(pod => ({ ...pod, origin: 'pods' as const }))
   const staying = listed.filter(pod => !pod.isEvicted)
-  const replicaNames = nameReplicas({ ...workload, replicas }, listed, message =>
+  const isExample = [fields.nodes, fields.pod, fields.pods].every(({ value }) => value === undefined)
+  const count = isExample && workload.kind === 'short' ? EXAMPLE_REPLICAS : replicas
+  const replicaNames = nameReplicas({ ...workload, replicas: count }, listed, message =>
     warn(`${document.path}.spec.replicas`, message),
   )
 
@@ -116,7 +121,7 @@ export function readSchedulingInput(input: unknown): SchedulingInput {
   return {
     ...workload,
     points: readOptional(fields.points, field => readBoolean(field, true)),
-    isExample: [fields.nodes, fields.pod, fields.pods].every(({ value }) => value === undefined),
+    isExample,
     podPath: document.path,
     replicaNames,
     nodes,

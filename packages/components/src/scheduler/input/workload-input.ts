@@ -15,7 +15,7 @@ import { warnAboutUnmodelledFields } from './unmodelled-scheduling.ts'
 import { readVolumes } from './volume-input.ts'
 
 export interface Workload extends PodVolumes {
-  /** How `pod` was written. The short form has a second replica, which only illustrates the first one's effect. */
+  /** How `pod` was written. */
   kind: 'short' | 'Pod' | 'Deployment' | 'ReplicaSet' | 'StatefulSet' | 'DaemonSet'
   /** The pod, or the template with the workload's name. */
   pod: Pod
@@ -36,7 +36,7 @@ export interface References {
 export function readWorkload(input: InputDocument, { classes, documents }: References, warn: InputWarn): Workload {
   if (input.kind === undefined) {
     const pod = readShortPod(input, DEFAULT_POD_NAME, warn)
-    return { kind: 'short', pod, selector: { matchLabels: pod.metadata.labels }, volumes: [], replicas: 2 }
+    return { kind: 'short', pod, selector: { matchLabels: pod.metadata.labels }, volumes: [], replicas: 1 }
   }
 
   rejectMisplacedFields(input)

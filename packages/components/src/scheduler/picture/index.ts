@@ -34,4 +34,5 @@ export const SCHEDULING_RENDERER: ChartRenderers['scheduling'] = {
   draw: (canvas, chart, { frames }) => drawScheduling(canvas, chart, frames),
   describe: (chart, { frames, translate }) =>
     describeChart((key, params) => translate({ key: `scene.chart.${key}`, params }), chart, listCharts(frames)),
+  selectPrinted: ({ frames }) => frames.filter(({ isPrinted }) => isPrinted),
 }

@@ -11,7 +11,7 @@ import scene from '../../src/watch/etcd-watch.ts'
 import { drawInEnglish } from '../chart-timing.ts'
 import { OWN_WATCHES } from './own-watches.ts'
 import { getWatchCaptions, playCards } from './play-watch-steps.ts'
-import { findTextProblems } from './watch-texts.ts'
+import { findTextProblems, listTexts } from './watch-texts.ts'
 
 const RE_TAG_OR_SPACE = /<[^<>]*>|\s/g
 
@@ -295,7 +295,6 @@ describe.each(['en', 'fr'])('the chart (%s)', language => {
   it.each(Object.entries({ ...OWN_WATCHES, long }))('has room for every watcher and caption: %s', async (_, input) => {
     const frames = await prepareAndPlay(scene, input)
     const wide = { drawings: drawScene(frames, translate), size: [VIEW_SIZE.width, VIEW_SIZE.height] }
-    const texts = input.watchers.flatMap(watcher => Object.values(watcher) as string[])
 
     for (const { drawings, size } of [wide, drawPortraitScene(frames, translate)]) {
       for (const { parts, caption } of drawings) {
@@ -303,6 +302,10 @@ describe.each(['en', 'fr'])('the chart (%s)', language => {
         expect(new Set(parts.map(({ id }) => id)).size).toBe(parts.length)
         expect(measureText(caption, 24, 500), caption).toBeLessThan(1.9 * VIEW_SIZE.width)
 
+        // A closed panel has only its name.
+        const closed = parts.filter(({ id }) => id.endsWith('/closed')).flatMap(listTexts)
+        const open = input.watchers.filter(({ name }) => !closed.some(({ text }) => text === name))
+        const texts = open.flatMap(watcher => Object.values(watcher) as string[])
         const drawn = parts.map(({ marks }) => marks.replace(RE_TAG_OR_SPACE, '')).join('')
         for (const text of texts) expect(drawn).toContain(text.replaceAll(' ', ''))
       }

@@ -9,8 +9,6 @@ interface WatchItem {
   isNew?: boolean
   /** The caption is about it. */
   isHighlighted?: boolean
-  /** The PDF must have it on some page. */
-  isEssential?: boolean
 }
 
 /** An entry in etcd's column. */
@@ -72,7 +70,7 @@ export interface WatchPanelsChart {
   apiServer?: 'running' | 'stopped'
   /** Empty for a step that no command has caused. */
   command: string
-  /** The command's index in `writes`. */
+  /** The command's index in `writes`. The PDF has each command's last step. */
   writeIndex?: number
   cards: readonly WatchCard[]
   panels: readonly WatchPanel[]

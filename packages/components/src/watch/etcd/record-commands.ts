@@ -33,11 +33,19 @@ export async function recordCommands({ watchers, setup, writes }: EtcdInput): Pr
   const steps: EtcdStep[] = []
   let { revision } = server.store
 
-  function addStep(action: EtcdAction, command: string): void {
+  function addStep(action: EtcdAction, command: string, writeIndex?: number): void {
     const changes = server.store.log.filter(({ modRevision }) => modRevision > revision)
     const deliveries = clients.map(client => client.receive(changes))
     revision = server.store.revision
-    steps.push({ command, time: session.now, action, revision, changes: changes.map(decodeKeyValue), deliveries })
+    steps.push({
+      command,
+      writeIndex,
+      time: session.now,
+      action,
+      revision,
+      changes: changes.map(decodeKeyValue),
+      deliveries,
+    })
   }
 
   function updateWatches(write: number): void {
@@ -48,7 +56,9 @@ export async function recordCommands({ watchers, setup, writes }: EtcdInput): Pr
 
   for (const [index, text] of writes.entries()) {
     updateWatches(index + 1)
-    await run(text, addStep).catch(error => rethrowAt(`writes[${index}]`, error))
+    await run(text, (action, command) => addStep(action, command, index)).catch(error =>
+      rethrowAt(`writes[${index}]`, error),
+    )
   }
   updateWatches(writes.length + 1)
 

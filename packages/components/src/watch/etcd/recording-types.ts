@@ -31,6 +31,8 @@ export interface EtcdDelivery {
 
 export interface EtcdStep {
   command: string
+  /** Missing for a step that opens a watch. */
+  writeIndex?: number
   /** In ms. */
   time: number
   action: EtcdAction

@@ -83,6 +83,7 @@ export function createEtcdStory(input: EtcdInput, recording: EtcdRecording): Wat
   return {
     steps: steps.map(step => ({
       command: step.command || formatWatchCommands(step, input.watchers),
+      writeIndex: step.writeIndex,
       focus: step.changes.length > 0 ? [step.revision] : [],
     })),
     cards: steps.flatMap((step, index) => createCard(step, index, recording)),

@@ -2,9 +2,10 @@
 import type { ChartCanvas, LabelStyle } from '#scenes/charts'
 import type { Box, Motion, Shape } from '#scenes/shapes'
 import type { Panel, PanelLayout, Row } from './layout.ts'
-import { createBox, createLabel, fillBox, HIGHLIGHT, measureLabel } from '#scenes/charts'
+import { createBox, createLabel, fillBox, HIGHLIGHT, measureLabel, pickFittingText } from '#scenes/charts'
 import { apiServerFill, createPath, getColour, ink, paper, red, soft } from '#scenes/shapes'
 import { drawWindow, getBaseline } from './draw-window.ts'
+import { findCurrentRow } from './open-panel.ts'
 import { PANEL_PADDING, TITLE_HEIGHT } from './sizes.ts'
 import {
   COLUMN_GAP,
@@ -40,6 +41,9 @@ const showsHeaders = ({ headers }: Panel, { table }: PanelLayout) => headers.len
 
 export function layOutRows(panel: Panel, layout: PanelLayout): RowLayout[] {
   const { box, titleHeight, lineHeight, table } = layout
+  // The arrows of a closed panel's events end at its title.
+  if (layout.isClosed) return panel.rows.map(row => ({ row, box, firstLine: box }))
+
   let y = box.y + titleHeight + PANEL_PADDING + (showsHeaders(panel, layout) ? lineHeight : 0)
 
   return panel.rows.map(row => {
@@ -128,7 +132,9 @@ function drawCell(text: string, cell: Box, style: LabelStyle, isChanged = false,
 /** `right` is where a note beside the row starts. It replaces the cells that it would cover. */
 function drawObject({ row, firstLine }: RowLayout, panel: Panel, layout: PanelLayout, right: number): Shape[] {
   const { box, table, lineHeight } = layout
-  const [name, ...columns] = table.columns.map(({ x, w }) => ({ ...firstLine, x: box.x + x, w }))
+  const [name, ...columns] = table.columns.map(({ x, w, line }) =>
+    createBox(box.x + x, firstLine.y + line * lineHeight, w, lineHeight),
+  )
   const style = { ...table.style, fill: row.kind === 'list' && !row.isHighlighted ? soft : ink }
   const nameStyle = { ...style, maxWidth: Math.min(row.kind === 'list' ? Infinity : name!.w, right - name!.x) }
   // A list's long names take the place of its cells.
@@ -136,7 +142,7 @@ function drawObject({ row, firstLine }: RowLayout, panel: Panel, layout: PanelLa
 
   const cells = row.cells.flatMap((cell, index) => {
     const text = formatCell(cell, showsHeaders(panel, layout))
-    const column = { ...columns[index]!, y: firstLine.y + (table.isStacked ? lineHeight : 0) }
+    const column = columns[index]!
     const isCovered = spansRow || column.x + Math.min(measureLabel(text, style), column.w) > right + 1
     return text && !isCovered ? drawCell(text, column, style, cell.isChanged, row.isHighlighted) : []
   })
@@ -181,6 +187,33 @@ function drawRow(rowLayout: RowLayout, panel: Panel, layout: PanelLayout, eventC
   return [...shapes, ...drawFittedText(noteBox, [{ text: row.note!, style: { ...TEXT_STYLE, fill: ink } }])]
 }
 
+/** Only the title bar, which says what the watcher gets in this step. */
+function drawClosedPanel(canvas: ChartCanvas, panel: Panel, box: Box, { id, getMotion }: PanelOptions): void {
+  const program = panel.program ?? 'kubectl'
+  const fill = getColour(program, 'on')
+  const baseline = getBaseline(box)
+  const row = findCurrentRow(panel)
+
+  const width = box.w - 2 * INDENT
+  const nameStyle = { ...NAME_STYLE, size: MIN_SIZE, fill }
+  const labelStyle = { ...LABEL_STYLE, anchor: 'end', fill } as const
+  const texts = row ? [namesObjects(row) ? `${row.label} ${row.text}` : row.label, row.label] : ['']
+  const news = pickFittingText(texts, width - measureLabel(panel.name, nameStyle) - COLUMN_GAP, labelStyle)
+  const maxWidth = width - measureLabel(news, labelStyle) - COLUMN_GAP
+
+  canvas.add(`${id}/closed`, box, [
+    fillBox(box, { r: 8, fill: getColour(program) }),
+    createLabel(box.x + INDENT, baseline, panel.name, { ...nameStyle, maxWidth }),
+  ])
+  if (row)
+    canvas.add(
+      `${id}/news/${row.id}`,
+      box,
+      [createLabel(box.x + box.w - INDENT, baseline, news, labelStyle)],
+      getMotion(row),
+    )
+}
+
 interface PanelOptions {
   /** The prefix of its parts' IDs. */
   id: string
@@ -192,6 +225,8 @@ interface PanelOptions {
 export function drawPanel(canvas: ChartCanvas, panel: Panel, layout: PanelLayout, options: PanelOptions): void {
   const { id, eventColour, getMotion, getHighlightMotion } = options
   const { box, titleHeight, lineHeight, table } = layout
+  if (layout.isClosed) return drawClosedPanel(canvas, panel, box, options)
+
   const frame = { fill: paper, dash: panel.isOffline ? '7 5' : undefined }
 
   canvas.add(id, box, drawWindow(box, titleHeight, panel.program ?? 'kubectl', frame))

@@ -21,7 +21,7 @@ const API_BASELINES = [16, 33]
 const CROSS = { radius: 13, offset: 62 }
 
 /** Each step is drawn by itself, and a layout measures all of them. */
-const layouts = new WeakMap<readonly LocalizedFrame[], PanelsLayout>()
+const layouts = new WeakMap<readonly LocalizedFrame[], PanelsLayout[]>()
 
 const listCharts = (frames: readonly LocalizedFrame[]) =>
   frames.flatMap(({ chart }) => (chart?.type === 'watch-panels' ? [chart] : []))
@@ -62,9 +62,11 @@ function animateCard(beats: readonly Beat[], card: Card): Motion {
 }
 
 export function drawWatchPanels(canvas: ChartCanvas, chart: PanelsChart, frames: readonly LocalizedFrame[]): void {
-  const layout = layouts.get(frames) ?? layOutPanels(listCharts(frames), canvas.width)
-  layouts.set(frames, layout)
+  const charts = listCharts(frames)
+  const stepLayouts = layouts.get(frames) ?? layOutPanels(charts, canvas.width)
+  layouts.set(frames, stepLayouts)
 
+  const layout = stepLayouts[charts.indexOf(chart)]!
   const beats = planBeats(chart)
   const cards = layOutCards(canvas.isPortrait ? selectFittingCards(chart.cards, layout.etcd) : chart.cards, layout.etcd)
   const animateArrival = (row: Row) => fadeIn(...findBeat(beats, row).times.receive!)
@@ -119,22 +121,8 @@ export function describeWatchPanels({ banner, command, cards, panels }: PanelsCh
   )
 }
 
-function listEssentialIds({ cards, panels }: PanelsChart): string[] {
-  return [cards, ...panels.map(({ rows }) => rows)].flatMap((items, list) =>
-    items.flatMap(({ id, isEssential }) => (isEssential ? `${list}/${id}` : [])),
-  )
-}
-
-/** A step is printed if it is the last, or the last to show an essential row or card that is on no page yet. */
+/** The last step of each command. One item of `writes` can have several commands, and two items the same one. */
 export function selectWatchPages(frames: readonly LocalizedFrame[]): LocalizedFrame[] {
-  const idsByStep = frames.map(frame => listCharts([frame]).flatMap(listEssentialIds))
-  const printedIds: string[] = []
-
-  return frames.filter((_, step) => {
-    const elsewhere = new Set([...printedIds, ...idsByStep.slice(step + 1).flat()])
-    const isNeeded = step === frames.length - 1 || idsByStep[step]!.some(id => !elsewhere.has(id))
-
-    if (isNeeded) printedIds.push(...idsByStep[step]!)
-    return isNeeded
-  })
+  const commands = listCharts(frames).map(({ writeIndex, command }) => `${writeIndex} ${command}`)
+  return frames.filter((_, step) => commands[step] !== commands[step + 1])
 }

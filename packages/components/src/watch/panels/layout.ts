@@ -1,4 +1,4 @@
-/** One layout for all steps, in px. On a slide, etcd, the API server and the panels are side by side. A phone stacks them. */
+/** The layout of each step, in px. On a slide, etcd, the API server and the panels are side by side. A phone stacks them. */
 import type { Localized } from '#scenes/draw'
 import type { WatchPanelsChart } from '#scenes/frames'
 import type { Box } from '#scenes/shapes'
@@ -7,6 +7,7 @@ import { sum } from '#compiler/sum'
 import { createBox } from '#scenes/charts'
 import { VIEW_SIZE } from '#scenes/size'
 import { isRequiredCard, measureCardsHeight, measureCardWidth } from './draw-etcd.ts'
+import { listOpenPanels } from './open-panel.ts'
 import {
   BANNER_HEIGHT,
   GAP,
@@ -16,6 +17,7 @@ import {
   measureTitle,
   MIN_ROW_HEIGHT,
   PANEL_PADDING,
+  TITLE_HEIGHT,
 } from './sizes.ts'
 import { chooseStyle, countPhoneLines, INDENT, layOutTable, measureTable } from './table-layout.ts'
 import { countLines as countTextLines } from './text.ts'
@@ -30,6 +32,8 @@ export interface PanelLayout {
   titleHeight: number
   lineHeight: number
   table: TableLayout
+  /** On a phone, it may show only its title. */
+  isClosed?: boolean
 }
 
 export interface PanelsLayout {
@@ -43,8 +47,10 @@ export interface PanelsLayout {
 
 const ETCD_WIDTH = { min: 205, preferred: 250, max: 310 }
 const API = { w: 76, absentWidth: 30, gap: 10 }
-/** Beyond `maxHeight`, a phone would scale the text under 11 px. */
-const PHONE = { gutter: 24, apiHeight: 26, gap: 10, lineHeight: MIN_ROW_HEIGHT, bannerLines: 3, maxHeight: 698 }
+/** Beyond `maxHeight`, a short phone would scale the text under 13 px. */
+const PHONE = { gutter: 24, apiHeight: 26, gap: 10, lineHeight: MIN_ROW_HEIGHT, bannerLines: 3, maxHeight: 520 }
+/** If there are more, a phone opens one at a time. */
+const MAX_OPEN_PANELS = 2
 const MAX_ROW_HEIGHT = 34
 /** A panel with taller lines has larger type. */
 const LARGE_ROW_HEIGHT = 25
@@ -120,7 +126,7 @@ function measurePhoneEtcd(charts: readonly PanelsChart[], width: number, availab
   return Math.max(...required, Math.min(Math.max(...all), available))
 }
 
-function layOutPhone(charts: readonly PanelsChart[], width: number): PanelsLayout {
+function layOutPhone(charts: readonly PanelsChart[], width: number): PanelsLayout[] {
   const { gutter, gap, lineHeight } = PHONE
   const { banner, apiServer, panels } = charts[0]!
   const commands = charts.map(({ command }) => command)
@@ -137,28 +143,43 @@ function layOutPhone(charts: readonly PanelsChart[], width: number): PanelsLayou
     return { table, titleHeight, height: titleHeight + 2 * PANEL_PADDING + lines * lineHeight }
   })
 
+  const opensOne = panels.length > MAX_OPEN_PANELS
+  const heights = sizes.map(({ height }) => height)
+  const openHeight = Math.max(...heights)
+  const panelsHeight = (opensOne ? openHeight + (panels.length - 1) * TITLE_HEIGHT : sum(heights)) + panels.length * GAP
+
   const apiSpace = apiServer ? PHONE.apiHeight + 2 * gap : gap
   const bannerHeight = banner ? PHONE.bannerLines * MIN_ROW_HEIGHT : 0
-  const available = PHONE.maxHeight - top - apiSpace - bannerHeight - sum(sizes.map(({ height }) => height + GAP))
+  const available = PHONE.maxHeight - top - apiSpace - bannerHeight - panelsHeight
   const etcd = createBox(gutter, top, innerWidth, measurePhoneEtcd(charts, innerWidth, available))
+  const panelsTop = etcd.y + etcd.h + apiSpace
 
-  let y = etcd.y + etcd.h + apiSpace
-  const layouts = sizes.map(({ table, titleHeight, height }) => {
-    const box = createBox(gutter, y, innerWidth, height)
+  function stackPhonePanels(openPanel: number): PanelLayout[] {
+    let y = panelsTop
 
-    y += height + GAP
-    return { box, titleHeight, lineHeight, table }
-  })
+    return sizes.map(({ table, titleHeight, height }, index) => {
+      const isClosed = opensOne && index !== openPanel
+      const fullHeight = opensOne ? openHeight : height
+      const box = createBox(gutter, y, innerWidth, isClosed ? TITLE_HEIGHT : fullHeight)
 
-  return {
+      y += box.h + GAP
+      return { box, titleHeight, lineHeight, table, isClosed }
+    })
+  }
+
+  return listOpenPanels(charts).map(openPanel => ({
     command: createBox(0, 0, width, top - GAP),
-    banner: createBox(MARGIN, y, width - 2 * MARGIN, bannerHeight),
+    banner: createBox(MARGIN, panelsTop + panelsHeight, width - 2 * MARGIN, bannerHeight),
     etcd,
     api: createBox(MARGIN, etcd.y + etcd.h + gap, width - 2 * MARGIN, apiServer ? PHONE.apiHeight : 0),
-    panels: layouts,
-  }
+    panels: stackPhonePanels(openPanel),
+  }))
 }
 
-export function layOutPanels(charts: readonly PanelsChart[], width: number): PanelsLayout {
-  return width < VIEW_SIZE.width ? layOutPhone(charts, width) : layOutSlide(charts)
+/** Nothing moves between steps, except for the panels that a phone opens and closes. */
+export function layOutPanels(charts: readonly PanelsChart[], width: number): PanelsLayout[] {
+  if (width < VIEW_SIZE.width) return layOutPhone(charts, width)
+
+  const layout = layOutSlide(charts)
+  return charts.map(() => layout)
 }

@@ -9,9 +9,9 @@ export interface TableLayout {
   width: number
   /** Of names and cells. */
   style: LabelStyle
-  /** The name's, and then one for each cell. */
-  columns: { x: number; w: number }[]
-  /** The cells are on a second line, and no headers are shown. */
+  /** The name's, and then one for each cell. `line` counts from the row's first. */
+  columns: { x: number; w: number; line: number }[]
+  /** The cells are below the name, and no headers are shown. */
   isStacked: boolean
   /** Sentences wrap. On a slide, they have one line. */
   isPhone: boolean
@@ -84,7 +84,22 @@ function placeColumns(needed: readonly number[], left: number, room: number): Ta
 
   const widths = limitWidths()
   const gap = Math.min((room - sum(widths)) / widths.length, MAX_COLUMN_GAP)
-  return widths.map((w, index) => ({ x: left + (index + 1) * gap + sum(widths.slice(0, index)), w }))
+  return widths.map((w, index) => ({ x: left + (index + 1) * gap + sum(widths.slice(0, index)), w, line: 0 }))
+}
+
+/** Places the cells below the name, on as many lines as they need to stay whole. */
+function wrapColumns(needed: readonly number[], room: number): TableLayout['columns'] {
+  const lines: number[][] = []
+
+  for (const width of needed) {
+    const last = lines.at(-1)
+    if (last && measureWithGaps([...last, width]) <= room) last.push(width)
+    else lines.push([width])
+  }
+
+  return lines.flatMap((widths, index) =>
+    placeColumns(widths, INDENT, room).map(column => ({ ...column, line: index + 1 })),
+  )
 }
 
 function fitsTable(versions: readonly Panel[], width: number, style: LabelStyle): boolean {
@@ -115,8 +130,8 @@ export function layOutTable(
     }
 
   const [, ...cells] = measureColumns(versions, style, [])
-  const name = { x: left + COLUMN_GAP, w: room - COLUMN_GAP }
-  return { ...table, isStacked: true, columns: [name, ...placeColumns(cells, INDENT, width - 2 * INDENT)] }
+  const name = { x: left + COLUMN_GAP, w: room - COLUMN_GAP, line: 0 }
+  return { ...table, isStacked: true, columns: [name, ...wrapColumns(cells, width - 2 * INDENT)] }
 }
 
 /** A sentence follows its label, and starts with the names if it has room there. */
@@ -131,7 +146,10 @@ export function countRowLines(row: Row, table: TableLayout): { content: number; 
   if (!table.isPhone) return { content: 1, note: Number(row.isNoteBelow ?? false) }
 
   const note = countLines(row.note, table.width - 2 * INDENT)
-  if (namesObjects(row)) return { content: table.isStacked && row.cells.some(({ text }) => text) ? 2 : 1, note }
+  if (namesObjects(row)) {
+    const lastColumn = table.columns[row.cells.findLastIndex(({ text }) => text) + 1]!
+    return { content: lastColumn.line + 1, note }
+  }
 
   return { content: countLines(row.text, table.width - INDENT - getSentenceLeft(row, table), LABEL_STYLE) || 1, note }
 }

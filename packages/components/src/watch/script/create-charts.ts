@@ -41,7 +41,7 @@ function createCards(story: WatchStory, step: number, panels: readonly WatchPane
 
     const { step: start, priority, compactedAt = Infinity, ...content } = entry.card
     const state = { isNew: start === step, isHighlighted: isHighlighted(entry.card), isCompacted: compactedAt <= step }
-    return { ...content, ...state, id: entry.id, isEssential: priority <= PRIORITY.essential }
+    return { ...content, ...state, id: entry.id }
   })
 }
 

@@ -186,15 +186,12 @@ export function createPanel(story: WatchStory, panel: StoryPanel, panelSize: Pan
       return hasFoldRows ? [{ id, kind: 'fold', label: describeFold(entry), text: '', cells: [] }] : []
     }
 
-    const { id, kind, label, text, revision, note, priority } = entry.row
+    const { id, kind, label, text, revision, note } = entry.row
     const cells = listVisibleCells(entry.row, shown, all)
     const gap = folded[index + 1]
     const state = { isNew: entry.row.step === step, isHighlighted: entry.isHighlighted, isNoteBelow: entry.size > 1 }
-    const isEssential = priority <= PRIORITY.essential && entry.row.step !== BEFORE
     const skipsChange = Array.isArray(gap) && gap.some(({ row }) => row.priority < PRIORITY.routine)
-    return [
-      { id, kind, label, text, cells, revision, note, isEssential, precedesGap: skipsChange && !hasFoldRows, ...state },
-    ]
+    return [{ id, kind, label, text, cells, revision, note, precedesGap: skipsChange && !hasFoldRows, ...state }]
   })
 
   const hidden = folded.filter(entry => Array.isArray(entry)).flat()

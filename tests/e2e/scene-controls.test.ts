@@ -64,9 +64,14 @@ const findPicture = (scope: Page | Locator) => scope.locator('.view-picture:visi
 const findCaption = (page: Page) => page.locator('.view-caption[aria-live]')
 
 describe.each([
-  { method: 'touch', device: PHONE, press: (button: Locator) => button.tap() },
-  { method: 'keyboard', device: LAPTOP, press: (button: Locator) => button.press('Enter') },
-])('by $method', ({ device, press }) => {
+  { method: 'touch', device: PHONE, opening: 'B has no node yet', press: (button: Locator) => button.tap() },
+  {
+    method: 'keyboard',
+    device: LAPTOP,
+    opening: 'the scheduler writes one field',
+    press: (button: Locator) => button.press('Enter'),
+  },
+])('by $method', ({ device, opening, press }) => {
   it('changes both pictures in the reading view, and loads the simulator only then', async () => {
     const page = await openPage(device)
     const hasSimulator = trackSimulator(page)
@@ -75,14 +80,14 @@ describe.each([
     const scheduler = page.locator('.player[data-file^=scheduler-decision]')
     await scheduler.scrollIntoViewIfNeeded()
     await scheduler.locator('.view-picture').waitFor()
-    await expectText(scheduler.locator('.now'), 'the scheduler writes one field')
+    await expectText(scheduler.locator('.now'), opening)
     expect(await hasSimulator()).toBe(false)
 
     await press(findButton(scheduler, 'node-2'))
     await expectText(scheduler.locator('.now'), 'node-2 is cordoned, so node-4 wins')
     expect(await hasSimulator()).toBe(true)
     await press(findButton(scheduler, 'Reset'))
-    await expectText(scheduler.locator('.now'), 'the scheduler writes one field')
+    await expectText(scheduler.locator('.now'), opening)
     expect(await scheduler.locator('.try').getAttribute('href')).toContain('#scheduler-decision/')
 
     const watch = page.locator('.player[data-file^=etcd-watch]')
@@ -201,6 +206,27 @@ it('keeps the pictures legible on a short phone, and links a step without a clus
     await player.locator('.view-picture').waitFor()
     expect((await player.locator('.picture').boundingBox())!.width, name).toBeGreaterThan(260)
     expect(await player.locator('.try:visible').getAttribute('href')).toContain(`#${name}`)
+  }
+})
+
+it('opens both pictures at their first step on a phone, and fits them on the screen with their controls', async () => {
+  const page = await openPage({ ...PHONE, viewport: { width: 390, height: 664 } })
+  await page.goto(`${server.url}en/read/`)
+
+  for (const name of ['scheduler-decision', 'etcd-watch']) {
+    const player = page.locator(`.player[data-file^=${name}]`)
+    await player.scrollIntoViewIfNeeded()
+    await player.locator('.view-picture').waitFor()
+    expect(await player.locator('.position').textContent(), name).toMatch(/^1\s/)
+
+    await player.locator('.stage').evaluate(stage => stage.scrollIntoView({ behavior: 'instant' }))
+    await findButton(player, 'Add a replica').tap()
+    await expect.poll(() => player.locator('.position').textContent()).not.toMatch(/^1\s/)
+
+    const picture = (await player.locator('.picture').boundingBox())!
+    const controls = (await player.locator('.scene-controls').boundingBox())!
+    expect(picture.y, name).toBeGreaterThan(0)
+    expect(controls.y + controls.height, name).toBeLessThan(664)
   }
 })
 

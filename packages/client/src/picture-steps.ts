@@ -43,6 +43,6 @@ export interface StepPlayer {
   readonly step: number
   /** Replaces the steps and their captions, and shows the key step. */
   replaceSteps: (view: StepView, steps: readonly Pick<PictureStep<unknown>, 'caption' | 'isStill'>[]) => void
-  /** Returns to the page's own steps, at the key step. */
+  /** Returns to the page's own steps, at the one that it opened with. */
   restoreSteps: (view: StepView) => void
 }

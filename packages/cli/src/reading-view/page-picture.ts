@@ -18,6 +18,8 @@ export interface SceneExtras extends Omit<ReadableScene, 'steps'> {
   file: string
   /** For each step, the URL fragment of its live cluster. They load with the animation. */
   links?: readonly (string | null)[]
+  /** A phone opens it at its first step instead of its key step. */
+  opensAtStart?: boolean
   /** Markup of the scene's own controls. It is in the page, so that the text doesn't move when the scene loads. */
   controlsHtml?: string
   /** What the controls start from. It loads with the animation. */

@@ -85,7 +85,8 @@ function findPictureId(picture: PagePicture, { pictures }: PageContext): string 
 
 function renderFigure(picture: PagePicture, id: string, content: string[]): string {
   const attributes = `class="player${picture.scene ? ' scene' : ''}" data-file="${getPictureFile(picture)}"`
-  return `<figure ${attributes}>${renderAnchor(id)}${content.join('')}</figure>`
+  const opening = picture.scene?.opensAtStart ? ' data-opens-at-start' : ''
+  return `<figure ${attributes}${opening}>${renderAnchor(id)}${content.join('')}</figure>`
 }
 
 function renderStage(step: PageStep, bar: string, context: PageContext): string {
@@ -104,8 +105,8 @@ export function renderPicture(picture: PagePicture, context: PageContext): strin
 
   return renderFigure(picture, id, [
     renderStage(steps[still]!, bar, context),
-    hasSteps ? renderRestartLink(id, context) : '',
     controlsHtml ? `<div class="scene-controls">${controlsHtml}</div>` : '',
+    hasSteps ? renderRestartLink(id, context) : '',
     simplified ? `<figcaption>${escapeHtml(simplified)}</figcaption>` : '',
   ])
 }

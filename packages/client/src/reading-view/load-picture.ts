@@ -2,7 +2,7 @@ import type { StepPlayer, StepView } from '../picture-steps.ts'
 import extension from '#extension/reading'
 import { PRELOAD_MARGIN } from './wait-for-player.ts'
 
-const narrowScreen = matchMedia('(max-width: 640px)')
+export const narrowScreen = matchMedia('(max-width: 640px)')
 
 let loadedStyles: Promise<unknown> | undefined
 

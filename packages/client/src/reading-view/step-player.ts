@@ -1,7 +1,7 @@
 import type { StepPlayer, StepView } from '../picture-steps.ts'
 import { findStillStep } from '../picture-steps.ts'
 import { findEnlargeableImage } from './lightbox.ts'
-import { loadPicture } from './load-picture.ts'
+import { loadPicture, narrowScreen } from './load-picture.ts'
 
 function createItem(caption = ''): HTMLLIElement {
   const item = document.createElement('li')
@@ -16,7 +16,8 @@ function setupPlayer(figure: HTMLElement, messages: Record<string, string>, styl
   const pageItems = [...list.querySelectorAll('li')]
   const stepPrefix = figure.querySelector('.step-anchor')!.id.replace(/\d+$/, '')
   const stepIds = pageItems.map((_, index) => `${stepPrefix}${index + 1}`)
-  const stillStep = pageItems.findIndex(item => item.matches('.now'))
+  const opensAtStart = narrowScreen.matches && figure.hasAttribute('data-opens-at-start')
+  const openingStep = opensAtStart ? 0 : pageItems.findIndex(item => item.matches('.now'))
   const position = figure.querySelector('.position bdi')
   const previous = figure.querySelector('.previous-step')
   const next = figure.querySelector<HTMLElement>('.next-step')
@@ -24,7 +25,7 @@ function setupPlayer(figure: HTMLElement, messages: Record<string, string>, styl
 
   let view: StepView | undefined
   let items = pageItems
-  let step = stillStep
+  let step = openingStep
 
   function renderControls(): void {
     position?.replaceChildren(messages.position!.replace('{step}', `${step + 1}`).replace('{count}', `${items.length}`))
@@ -76,7 +77,7 @@ function setupPlayer(figure: HTMLElement, messages: Record<string, string>, styl
     },
     restoreSteps(pageView) {
       view = pageView
-      step = stillStep
+      step = openingStep
       setItems(pageItems)
       render()
     },

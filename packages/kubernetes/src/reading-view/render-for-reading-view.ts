@@ -19,7 +19,7 @@ import { stripSceneInput } from '#components/input'
 import { withCaptionsProp, withTagScene } from '#components/tags'
 import { getBlockName, isBlockName, loadBlockLinks } from '#live/load-block'
 import { publishBlock } from '#live/resolve-block'
-import { limitToOwnPart, replaceCaptions } from '#scenes/slide'
+import { isReactiveScene, limitToOwnPart, replaceCaptions } from '#scenes/slide'
 import { load } from '../../../../bin/load.js'
 import { embedRecording } from '../deck/embed-recording.ts'
 import { resolveSlideFiles } from '../deck/input-files/resolve-input-files.ts'
@@ -121,7 +121,8 @@ async function renderScenePicture(
   const controls = isQuestion ? undefined : await renderSceneControls(scene, publicInput, resolveLanguage(language))
   const file = `${scene}-${hashContent(JSON.stringify([drawn, links, controls?.controlsOptions])).slice(0, 8)}`
   const { steps, ...extras } = drawn
-  return { steps: listSceneSteps(drawn), isQuestion, scene: { ...extras, ...controls, file, links } }
+  const opensAtStart = isReactiveScene(scene)
+  return { steps: listSceneSteps(drawn), isQuestion, scene: { ...extras, ...controls, file, links, opensAtStart } }
 }
 
 /** Returns the scenes by passage ID. */

@@ -4,6 +4,7 @@ import type { PlayerLabels } from './player-labels.ts'
 import { computed, useTemplateRef } from 'vue'
 import { SlideFooter, SlideFrame, useExtraPrintPages } from '#client/frame'
 import { getGlobalTop, useSlideContext } from '#client/slide'
+import FittedScene from './FittedScene.vue'
 import ScenePlayer from './ScenePlayer.vue'
 
 /** In print, a slide shows a scene's first key step. This adds a page for each of the others. */
@@ -31,7 +32,9 @@ const pages = useExtraPrintPages(
     <SlideFrame layout="picture">
       <h1>{{ title }}</h1>
       <template #aside>
-        <ScenePlayer :drawings="drawings" :words="words" :step="steps[at]!" paper summary />
+        <FittedScene>
+          <ScenePlayer :drawings="drawings" :words="words" :step="steps[at]!" paper summary />
+        </FittedScene>
       </template>
     </SlideFrame>
     <SlideFooter :clicks="steps[at]" />

@@ -1151,8 +1151,7 @@ interactive:
     cut node-2         disconnect a node; undo with heal node-2
     curl web           call a Service: which pod answers?
     load web 3         give a Deployment 3 CPUs of work; 0 ends it
-    vi web.yaml        edit a file; |, >, && and $NAME work too
-    clear              clear the output
+    vi web.yaml        edit a file; clear, |, >, && and $NAME work too
     Paste a manifest here to apply it. Click an object to edit it.
   docker-unavailable: '{word} isn’t available: the nodes run the containers. Try: {line}'
   scrollback: Show earlier output

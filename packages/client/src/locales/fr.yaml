@@ -1139,8 +1139,7 @@ interactive:
     cut node-2         débrancher du serveur d’API ; heal node-2
     curl web           appeler un Service : quel pod répond ?
     load web 3         imposer 3 CPU de charge à un Deployment
-    vi web.yaml        modifier un fichier ; |, >, && et $NOM aussi
-    clear              effacer la sortie
+    vi web.yaml        modifier un fichier ; clear, |, >, && et $NOM aussi
     Collez un manifeste ici pour l’appliquer. Cliquez sur un objet pour le modifier.
   docker-unavailable: '{word} n’est pas disponible : les nœuds s’en chargent. Essayez : {line}'
   scrollback: Afficher les réponses précédentes

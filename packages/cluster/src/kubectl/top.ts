@@ -13,7 +13,7 @@ interface UsageRow {
 }
 
 function listRows({ flags }: CommandContext, { metadata, spec }: Pod, metrics: PodMetrics | undefined): UsageRow[] {
-  const names = flags.getBoolean('all-namespaces') ? [metadata.namespace!, metadata.name] : [metadata.name]
+  const names = flags.getBoolean('all-namespaces') ? [metadata.namespace!, metadata.name!] : [metadata.name!]
   if (!flags.getBoolean('containers')) return [{ names, milliCpu: metrics && sumMilliCpu(metrics) }]
 
   return spec.containers.map(({ name }) => ({

@@ -1,5 +1,5 @@
 // Models staging/src/k8s.io/api/autoscaling/v2/types.go
-import type { Condition, KubernetesObject } from './meta.ts'
+import type { Condition, KubernetesObject, ObjectMeta } from './meta.ts'
 
 export interface MetricValue {
   averageUtilization?: number
@@ -44,7 +44,7 @@ export interface ScalingBehavior {
 
 /** From metrics.k8s.io. */
 export interface PodMetrics {
-  metadata: { name: string; namespace?: string }
+  metadata: Pick<ObjectMeta, 'name' | 'namespace'>
   timestamp: string
   containers: { name: string; usage: { cpu: string } }[]
 }

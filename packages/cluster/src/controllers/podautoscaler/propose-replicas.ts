@@ -37,7 +37,7 @@ const getTolerance = ({ tolerance }: ScalingRules = {}) =>
 function* fetchUsages({ metadata, status }: Scale): Sync<Map<string, number>> {
   const path = getPodMetricsPath(metadata.namespace, status.selector)
   const [{ object, error } = {}] = yield* sendAll<{ items: PodMetrics[] }>([{ method: 'GET', path }])
-  if (object?.items.length) return new Map(object.items.map(item => [item.metadata.name, sumMilliCpu(item)]))
+  if (object?.items.length) return new Map(object.items.map(item => [item.metadata.name!, sumMilliCpu(item)]))
 
   const cause = error
     ? `unable to fetch metrics from resource metrics API: ${error.message}`

@@ -66,7 +66,7 @@ function groupPods({ pods, usages, now }: ReplicaCalculation) {
   for (const pod of pods) {
     if (pod.metadata.deletionTimestamp || pod.status?.phase === 'Failed') continue
 
-    const usage = usages.get(pod.metadata.name)
+    const usage = usages.get(pod.metadata.name!)
     if (pod.status?.phase === 'Pending') unready.push(pod)
     else if (usage === undefined) missing.push(pod)
     else if (isStarting(pod, now)) unready.push(pod)

@@ -1,2 +1,2 @@
 /** Finds the time at which a cluster stops changing. */
-export { findSettledTime, STILL_CHANGING } from './src/scene-block/settling.ts'
+export { findSettledTime, STILL_CHANGING } from './src/record/settle.ts'

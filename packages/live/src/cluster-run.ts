@@ -13,7 +13,7 @@ export interface ClusterRun {
   cluster: Simulation
   /** Number of actions that have been applied. */
   done: number
-  /** Earlier states, starting with the initial one. A seek replays from the nearest. */
+  /** Earlier states, starting with the initial one. A seek replays from the nearest. Empty in a forward run. */
   checkpoints: { done: number; cluster: Simulation }[]
 }
 
@@ -39,6 +39,20 @@ export function createRun(beginning: string, cluster: Simulation): ClusterRun {
   }
 }
 
+/** Like `createRun`, for a run that never seeks backwards, and so saves no checkpoints. */
+export function createForwardRun(beginning: string, cluster: Simulation): ClusterRun {
+  return { history: { beginning, actions: [] }, cluster, done: 0, checkpoints: [] }
+}
+
+/** Returns an independent forward run, at the same point of the same history. */
+export function forkRun({ history, cluster, done }: ClusterRun): ClusterRun {
+  return { history, cluster: checkpoint(cluster), done, checkpoints: [] }
+}
+
+function getTimeSinceCheckpoint({ cluster, checkpoints }: ClusterRun): number {
+  return cluster.now - (checkpoints.at(-1)?.cluster ?? cluster).now
+}
+
 function saveCheckpoint(run: ClusterRun): void {
   const { checkpoints, done, cluster } = run
   checkpoints.push({ done, cluster: checkpoint(cluster) })
@@ -47,16 +61,11 @@ function saveCheckpoint(run: ClusterRun): void {
     run.checkpoints = checkpoints.filter((_, at) => at % 2 === 0 || at > MAX_CHECKPOINTS / 2)
 }
 
-/** Saves the current state unless one is already saved after `time`, so that a seek doesn't replay what came before. */
-export function saveCheckpointAfter(run: ClusterRun, time: number): void {
-  if (run.cluster.now > time && run.checkpoints.at(-1)!.cluster.now <= time) saveCheckpoint(run)
-}
-
 /** Applies the next action after all events due by then, so that every replay has the same order. */
 function applyNextAction(run: ClusterRun): void {
   const { at, does } = run.history.actions[run.done]!
   runTo(run.cluster, faultTolerantHandlers, at)
-  if (run.cluster.now > run.checkpoints.at(-1)!.cluster.now) saveCheckpoint(run)
+  if (getTimeSinceCheckpoint(run) > 0) saveCheckpoint(run)
   if ('method' in does) ask(run.cluster, 'kubectl', does)
   else if ('load' in does) setLoad(run.cluster, does.load)
   else if ('verb' in does) getSwitchOperations(run.cluster, does)?.forEach(operation => operate(run.cluster, operation))
@@ -75,7 +84,7 @@ export function advanceRun(run: ClusterRun, to: number, shouldStop: () => boolea
     const due = Math.max(cluster.now, Math.min(to, next, cluster.queue[0]?.at ?? to))
     runTo(cluster, faultTolerantHandlers, due)
     if (next <= due) applyNextAction(run)
-    if (cluster.now - run.checkpoints.at(-1)!.cluster.now >= CHECKPOINT_INTERVAL_MS) saveCheckpoint(run)
+    if (getTimeSinceCheckpoint(run) >= CHECKPOINT_INTERVAL_MS) saveCheckpoint(run)
     if (shouldStop()) break
   }
   truncateTrace(cluster.trace, MAX_TRACE_LENGTH)
@@ -98,7 +107,7 @@ function switchHistory(run: ClusterRun, history: ActionHistory): void {
 /** Performs an action now and discards all later ones. */
 export function performAction(run: ClusterRun, action: Omit<ClusterAction, 'at'>): void {
   // Each action gets its own time, later than the initial state, so that the user can rewind to any of them.
-  const before = run.history.actions[run.done - 1]?.at ?? run.checkpoints[0]!.cluster.now
+  const before = run.history.actions[run.done - 1]?.at ?? (run.checkpoints[0] ?? run).cluster.now
   switchHistory(run, { ...run.history, actions: run.history.actions.slice(0, run.done) })
   advanceRun(run, before + MIN_ACTION_GAP_MS)
   const { history, done, cluster } = run

@@ -31,6 +31,8 @@ export interface TerminalContext {
   /** Runs the cluster for some ms at once, even if it is paused. Defaults to advancing `run`. */
   advance?: (ms: number) => void
   edit?: KubectlWorkspace['edit']
+  /** For the files and variables, in characters. */
+  maxStateLength?: number
   /** Receives whole lines, without the final line break. */
   print: (text: string, isError: boolean) => void
   signal: AbortSignal
@@ -143,7 +145,7 @@ export function createTerminal() {
       if (run.history !== history) advance(PROGRAM_START_MS)
       return runProgram(call, context)
     }
-    const host = { isProgram, print, signal, runProgram: startProgram }
+    const host = { isProgram, print, signal, runProgram: startProgram, maxStateLength: context.maxStateLength }
     const { code, state } = await runTerminalLine(line, before, host, lastCode)
     const changes = diffTerminalStates(before, state)
     const name = line

@@ -23,6 +23,8 @@ export interface TerminalHost {
   print: (text: string, isError: boolean) => void
   /** Aborts on Ctrl+C. */
   signal: AbortSignal
+  /** For the files and variables, in characters. */
+  maxStateLength?: number
 }
 
 /** Each call replays the script, so their number is limited. */
@@ -62,7 +64,7 @@ export async function runTerminalLine(
   host: TerminalHost,
   lastCode = 0,
 ): Promise<{ code: number; state: TerminalState }> {
-  const { isProgram, print, signal } = host
+  const { isProgram, print, signal, maxStateLength = MAX_STATE_LENGTH } = host
   let parsed: ReturnType<typeof parseInput>
   try {
     parsed = parseInput(line)
@@ -114,9 +116,9 @@ export async function runTerminalLine(
   if (result.pending && !signal.aborted)
     print(`not modelled: more than ${getMaxCalls()} program calls in one command line`, true)
   const next = { ...result.state, settings: { ...result.state.settings, namespace } }
-  if (JSON.stringify(next).length > MAX_STATE_LENGTH) {
+  if (JSON.stringify(next).length > maxStateLength) {
     print(
-      `sh: files and variables are limited to ${MAX_STATE_LENGTH / 1000} kB, so this line's changes to them were not saved`,
+      `sh: files and variables are limited to ${maxStateLength / 1000} kB, so this line's changes to them were not saved`,
       true,
     )
     return { code: 1, state }

@@ -1,25 +1,19 @@
-/** Runs exercises without a UI: time passes at full speed, and commands behave as in the page's terminal. */
-import type { WatchEvent } from '#cluster/apiserver'
-import type { KubectlApi, KubectlWorkspace } from '#cluster/kubectl'
+/** Runs exercises without a UI. */
+import type { KubectlWorkspace } from '#cluster/kubectl'
 import type { Simulation } from '#cluster/simulation'
 import type { Exercise } from '#compiler/exercises'
 import type { ClusterRun } from '../cluster-run.ts'
-import type { ShortNames } from '../short-names.ts'
-import { getApiServer } from '#cluster/apiserver'
 import { checkpoint } from '#cluster/checkpoint'
-import { connect } from '#cluster/simulation'
 import { ExerciseError } from '#compiler/exercises'
-import { advanceRun, createRun, performAction, sendRunRequest } from '../cluster-run.ts'
-import { getSwitches, SWITCH_VERBS } from '../switches.ts'
-import { createTerminal } from '../terminal.ts'
+import { advanceRun, createRun } from '../cluster-run.ts'
+import { runHeadless } from '../headless-terminal.ts'
 import { createViewState, getAllShortNames } from '../view-state.ts'
 import { getUnmetConditions, isSolved } from './conditions.ts'
 import { isStable } from './grader.ts'
 import { summarizeObjects } from './object-summaries.ts'
 
 /** In simulated time. */
-export const COMMAND_GAP_MS = 3_000
-const COMMAND_TIMEOUT_MS = 120_000
+const COMMAND_GAP_MS = 3_000
 /** Simulated time within which the solution must take effect. */
 const MAX_SOLUTION_SECONDS = 600
 
@@ -27,77 +21,17 @@ export type ExerciseSetup = Pick<Exercise, 'id' | 'begin' | 'seconds'>
 
 const advanceBy = (run: ClusterRun, ms: number) => advanceRun(run, run.cluster.now + ms)
 
-function createHeadlessApi(run: ClusterRun, stop: AbortController): KubectlApi {
-  const end = run.cluster.now + COMMAND_TIMEOUT_MS
-  const wait = (ms: number) => {
-    advanceBy(run, ms)
-    if (run.cluster.now >= end) stop.abort()
-  }
-  return {
-    async ask(apiRequest) {
-      const answer = sendRunRequest(run, apiRequest, 'typed')
-      if (!answer) throw new Error('The connection to the server was refused - did you specify the right host or port?')
-      return answer
-    },
-    async *watch(apiRequest, signal) {
-      const connection = connect(run.cluster)
-      const events: WatchEvent[] = []
-      let isEnded = false
-      const close = connection.open(apiRequest, {
-        answer: ({ watch }) => (isEnded = !watch),
-        event: event => events.push(event),
-        end: () => (isEnded = true),
-      })
-      while (!signal.aborted) {
-        connection.deliver()
-        yield* events.splice(0)
-        if (isEnded) return
-        wait(250)
-      }
-      close()
-    },
-    now: () => getApiServer(run.cluster).epoch + run.cluster.now,
-    sleep: async ms => wait(ms),
-  }
-}
-
-function runSwitchCommand(run: ClusterRun, [word, id = '']: readonly string[]): { text: string; isError: boolean } {
-  const verb = SWITCH_VERBS.find(each => each === word)
-  if (!verb) return { text: `sh: ${word}: not found`, isError: true }
-  const ids = getSwitches(run.cluster)
-    .filter(({ isNode }) => isNode || verb === 'stop' || verb === 'start')
-    .map(each => each.id)
-  if (!ids.includes(id)) return { text: `${verb} what? ${ids.join(', ')}`, isError: true }
-  performAction(run, { name: `${verb} ${id}`, does: { verb, id } })
-  return { text: '', isError: false }
-}
-
-/**
- * Runs a command line, then lets a few seconds pass. Returns its output and whether it failed.
- * `edit` replaces the page's editor, and `shortNames` the letters of its pods.
- */
+/** Runs a command line, then lets a few seconds pass. `edit` replaces the page's editor. */
 export async function runCommand(
   run: ClusterRun,
   input: string,
   edit?: KubectlWorkspace['edit'],
-  shortNames?: ShortNames,
 ): Promise<{ printed: string; isError: boolean }> {
-  const printed: string[] = []
-  const stop = new AbortController()
-  const api = createHeadlessApi(run, stop)
-  const code = await createTerminal()(input, {
-    run,
-    edit,
-    signal: stop.signal,
-    // A copy per command, because kubectl caches discovery by API object.
-    createApi: () => ({ ...api }),
-    getShortNames: () => shortNames ?? getAllShortNames(createViewState(run.cluster)),
-    runBuiltin: argv => runSwitchCommand(run, argv),
-    record: action => performAction(run, action),
-    print: text => printed.push(text),
-  })
+  const getShortNames = () => getAllShortNames(createViewState(run.cluster))
+  const { printed, isError } = await runHeadless(run, input, { edit, getShortNames })
+
   advanceBy(run, COMMAND_GAP_MS)
-  return { printed: printed.join('\n'), isError: code !== 0 && !stop.signal.aborted }
+  return { printed, isError }
 }
 
 /**

@@ -1,14 +1,14 @@
 /** Converts the steps of a simulated block to charts in one language. */
 import type { Translate } from '#client/translate'
 import type { ChartCard, ChartNode, ChartPod, PodAppearance, WorkloadChart, Writer } from '#scenes/frames'
-import type { ClusterState, PodState, PodStatus } from './cluster-state.ts'
+import type { ClusterState, PodState, PodStatus } from '../record/cluster-state.ts'
 import type { PlayedBlock, SceneStep } from './play-scene-block.ts'
 import type { PodGroups } from './pod-groups.ts'
-import { countReadyPods, findReplicaSets, getErrorRate } from './cluster-state.ts'
-import { formatActor, formatDuration } from './format-caption.ts'
-import { formatOutput } from './format-output.ts'
+import { countReadyPods, findReplicaSets, getErrorRate } from '../record/cluster-state.ts'
+import { formatActor, formatDuration } from '../narrate/format-caption.ts'
+import { formatOutput } from '../record/format-output.ts'
 import { findPodGroups } from './pod-groups.ts'
-import { hasLetter } from './pod-labels.ts'
+import { hasLetter, mapLetters } from './pod-labels.ts'
 
 type Format = (key: string, params?: Record<string, string | number>) => string
 
@@ -320,7 +320,7 @@ export function createCharts(played: PlayedBlock, commands: readonly string[], t
           command.elapsed > MIN_ELAPSED_MS
             ? t('elapsed', { duration: formatDuration(command.elapsed, translate) })
             : undefined,
-        output: output ? formatOutput(output, played.labels).lines : [],
+        output: output ? formatOutput(output, mapLetters(played.labels)).lines : [],
         isError: output?.isError ?? false,
       },
       actor: actor ? { name: formatActor(actor, 'label', translate), program: getProgram(actor) } : undefined,

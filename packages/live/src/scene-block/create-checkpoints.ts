@@ -5,14 +5,14 @@ import type { BlockReplay } from './published-block.ts'
 import { gzipSync } from 'node:zlib'
 import { serializeSimulation } from '#cluster/checkpoint'
 import { diffTerminalStates } from '#cluster/terminal'
-import { advanceRun } from '../cluster-run.ts'
+import { advanceRun, createForwardRun } from '../cluster-run.ts'
 import { getTerminalState, INITIAL_TERMINAL_STATE } from '../terminal-state.ts'
-import { readClusterState } from './read-cluster-state.ts'
-import { startSceneRun } from './start-cluster.ts'
+import { readClusterState } from '../record/read-cluster-state.ts'
+import { startRecordedCluster } from '../record/start-cluster.ts'
 
 /** Yields the same run once per step, advanced to that step. */
 export function* replaySteps({ nodes, actions, times }: BlockReplay): Generator<ClusterRun> {
-  const run = startSceneRun(nodes)
+  const run = createForwardRun('scene', startRecordedCluster({ nodes }))
   run.history = { ...run.history, actions }
   for (const time of times) {
     advanceRun(run, time)

@@ -1,5 +1,5 @@
 /** Gives a simulated block its captions and charts in one language. */
-import type { Illustration, SceneCommand, SceneScript } from '#compiler'
+import type { Illustration, SceneScript } from '#compiler'
 import type { SceneFrame } from '#scenes/frames'
 import type { PlayedBlock, SceneStep } from './play-scene-block.ts'
 import { readMessages } from '#client/catalogs'
@@ -7,9 +7,11 @@ import { resolveLanguage } from '#client/messages'
 import { createTranslator } from '#client/translate'
 import { fitsCommand } from '#scenes/charts'
 import { createCharts } from './create-charts.ts'
-import { fitsCaption, fitStatements, formatCaption } from './format-caption.ts'
-import { formatOutput, MAX_OUTPUT_LINES } from './format-output.ts'
-import { selectActor } from './statement.ts'
+import { fitsCaption, fitStatements, formatCaption } from '../narrate/format-caption.ts'
+import { formatOutput, MAX_OUTPUT_LINES } from '../record/format-output.ts'
+import { formatCommand } from '../record/public-view.ts'
+import { mapLetters } from './pod-labels.ts'
+import { selectActor } from '../narrate/statement.ts'
 
 /** `line` counts from the block's opening fence. */
 type BlockDiagnostic = NonNullable<Illustration['diagnostics']>[number]
@@ -21,11 +23,6 @@ export interface BlockFrames {
   /** What the scene leaves out, for the notes. */
   simplified?: string
   diagnostics: BlockDiagnostic[]
-}
-
-/** A command as one line. A here-document's body is left out. */
-export function formatCommand({ text }: SceneCommand): string {
-  return text.replace(/^(.*<<-?\s*['"\\]?[\w-].*)\n[\s\S]*/, '$1').replace(/\s*\n\s*/g, ' ')
 }
 
 /** A numbered caption applies only while the command has as many clicks as when it was written. */
@@ -71,7 +68,7 @@ function findProblems({ steps, labels, unmodelled }: PlayedBlock, script: SceneS
     const { line, captions = [] } = written
     const clicks = steps.filter(({ command }) => command?.index === index)
     const output = clicks[0]?.output
-    const formatted = output && formatOutput(output, labels)
+    const formatted = output && formatOutput(output, mapLetters(labels))
     if (clicks.length > 0 && !fitsCommand(formatCommand(written), formatted?.lines.length ?? 0)) {
       const message = 'the command is too long for the slide. Split it, or apply a manifest'
       diagnostics.push({ line, message, code: 'scene-text-cut' })

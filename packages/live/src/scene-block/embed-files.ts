@@ -1,4 +1,5 @@
-import type { SceneCommand, SceneScript, TextLookup } from '#compiler'
+import type { SceneScript, TextLookup } from '#compiler'
+import type { ScriptCommand } from '../record/recording.ts'
 import { isSecretFile, listFileArguments, SceneBlockError } from '#compiler'
 
 /** Less than the terminal's own limit, which includes what the commands write. */
@@ -30,7 +31,7 @@ export function embedFiles(script: SceneScript, findText?: TextLookup): SceneScr
 /**
  * Explains why a command couldn't read a file. Returns undefined if that isn't its problem.
  */
-export function explainUnreadFile({ text, mustFail }: SceneCommand, output: string): string | undefined {
+export function explainUnreadFile({ text, mustFail }: ScriptCommand, output: string): string | undefined {
   const [, manifest, data] = /the path "(.*?)" does not exist|error reading (.*?): no such file/.exec(output) ?? []
   const isEmptyFolder = output.includes('no objects passed to apply') && /(?:-f|--filename)[ =]\.\/?(?:\s|$)/.test(text)
   const name = isEmptyFolder ? '.' : (manifest ?? data)

@@ -4,19 +4,20 @@ import type { TerminalChanges } from '#cluster/terminal'
 import type { SceneScript } from '#compiler'
 import type { ClusterAction } from '../action-history.ts'
 import type { ClusterRun } from '../cluster-run.ts'
-import type { ClusterState } from './cluster-state.ts'
+import type { ClusterState } from '../record/cluster-state.ts'
 import type { PlayedBlock } from './play-scene-block.ts'
 import type { BlockReplay } from './published-block.ts'
 import { posix } from 'node:path'
 import { createMasker, filterFile, filterRequest } from '#cluster/privacy'
 import { list } from '#cluster/simulation'
-import { advanceRun } from '../cluster-run.ts'
+import { advanceRun, createForwardRun } from '../cluster-run.ts'
 import { replaySteps } from './create-checkpoints.ts'
-import { formatCommand } from './create-frames.ts'
-import { formatOutput } from './format-output.ts'
+import { formatCommand } from '../record/public-view.ts'
+import { formatOutput } from '../record/format-output.ts'
+import { mapLetters } from './pod-labels.ts'
 import { createReplay } from './published-block.ts'
-import { readClusterState } from './read-cluster-state.ts'
-import { startSceneRun } from './start-cluster.ts'
+import { readClusterState } from '../record/read-cluster-state.ts'
+import { startRecordedCluster } from '../record/start-cluster.ts'
 
 export interface FilteredReplay {
   replay: BlockReplay
@@ -31,7 +32,7 @@ const RE_NAME = /[a-z\d][a-z\d.-]*/g
 function listShownTexts({ commands }: SceneScript, { steps, labels }: PlayedBlock): string[] {
   const commandTexts = commands.map((command, index) => {
     const output = steps.find(step => step.command?.index === index)?.output
-    return [formatCommand(command), ...(output ? formatOutput(output, labels).lines : [])].join('\n')
+    return [formatCommand(command), ...(output ? formatOutput(output, mapLetters(labels)).lines : [])].join('\n')
   })
   return [...commandTexts, ...steps.flatMap(({ state }) => Object.keys(state.services))]
 }
@@ -77,8 +78,8 @@ export function filterReplay(script: SceneScript, played: PlayedBlock, publicFil
     return { at, does: 'method' in does ? filterRequest(does, masker) : does }
   }
 
-  const real = startSceneRun(script.nodes)
-  const filtered = startSceneRun(script.nodes)
+  const real = createForwardRun('scene', startRecordedCluster({ nodes: script.nodes }))
+  const filtered = createForwardRun('scene', startRecordedCluster({ nodes: script.nodes }))
   const actions: ClusterAction[] = []
   real.history = { ...real.history, actions: played.actions }
   filtered.history = { ...filtered.history, actions }

@@ -2,10 +2,11 @@
 import type { KubernetesObject, Pod } from '#cluster/objects'
 import type { Simulation } from '#cluster/simulation'
 import type { SceneCommand } from '#compiler'
-import type { CommandRecord } from './record-command.ts'
+import type { CommandRecord } from '../record/recording.ts'
 import { isKnownImage } from '#cluster/kubelet'
 import { isForeignVolume } from '#cluster/scheduler'
 import { list } from '#cluster/simulation'
+import { RE_NOT_MODELLED_WARNING } from '../record/public-view.ts'
 
 /** A command that has run, and the cluster's objects afterwards. */
 export interface ExecutedCommand {
@@ -28,8 +29,6 @@ export interface UnmodelledFeature {
   message: string
   isVisible: boolean
 }
-
-export const RE_NOT_MODELLED_WARNING = /^Warning: not modelled: .*/
 
 const RE_INSPECTION = /\b(?:exec|logs|curl)\b/
 const RE_TRAFFIC = /\b(?:exec|logs|curl|wget)\b/

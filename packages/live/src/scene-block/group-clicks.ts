@@ -1,7 +1,7 @@
 /** Decides which states of a recorded command become clicks. */
-import type { ClusterState } from './cluster-state.ts'
-import type { ChangeType } from './diff-states.ts'
-import type { CommandRecord, Fact } from './record-command.ts'
+import type { ClusterState } from '../record/cluster-state.ts'
+import type { ChangeType } from '../record/diff-states.ts'
+import type { CommandRecord, Fact } from '../record/recording.ts'
 
 /** One real state of the cluster, and the facts that led to it. */
 export interface Click {

@@ -2,32 +2,32 @@
 import type { CoreEvent } from '#cluster/objects'
 import type { SceneCommand, SceneScript } from '#compiler'
 import type { ClusterAction } from '../action-history.ts'
-import type { ClusterRun } from '../cluster-run.ts'
-import type { ClusterState } from './cluster-state.ts'
+import type { PodNames } from '../record/pod-names.ts'
+import type { Recorder } from '../record/recorder.ts'
+import type { ClusterState } from '../record/cluster-state.ts'
 import type { ExecutedCommand, UnmodelledFeature } from './find-unmodelled.ts'
 import type { Topic } from './group-clicks.ts'
 import type { PodLabel } from './pod-labels.ts'
-import type { CommandRecord } from './record-command.ts'
-import type { ClickContext, Statement } from './statement.ts'
+import type { CommandRecord } from '../record/recording.ts'
+import type { ClickContext, Statement } from '../narrate/statement.ts'
 import { resourceTypes } from '#cluster/apiserver'
-import { filterCommand } from '#cluster/privacy'
 import { list } from '#cluster/simulation'
-import { createTerminalState, diffTerminalStates } from '#cluster/terminal'
 import { SceneBlockError } from '#compiler'
 import { MAX_CLICKS } from '#scenes/slide'
-import { performAction } from '../cluster-run.ts'
-import { INITIAL_TERMINAL_STATE } from '../terminal-state.ts'
-import { getErrorRate } from './cluster-state.ts'
-import { describeClick, describeStart, describeState, findActor } from './describe-click.ts'
-import { diffStates } from './diff-states.ts'
+import { getErrorRate } from '../record/cluster-state.ts'
+import { describeClick, describeStart, describeState, findActor } from '../narrate/describe-click.ts'
+import { diffStates } from '../record/diff-states.ts'
 import { explainUnreadFile } from './embed-files.ts'
-import { findUnmodelledFeatures, listObjects, RE_NOT_MODELLED_WARNING } from './find-unmodelled.ts'
+import { findUnmodelledFeatures, listObjects } from './find-unmodelled.ts'
 import { groupClicks } from './group-clicks.ts'
-import { assignPodLabels, hasLetter } from './pod-labels.ts'
-import { readClusterState, WORKLOAD_RESOURCES } from './read-cluster-state.ts'
-import { recordCommand } from './record-command.ts'
-import { startSceneRun } from './start-cluster.ts'
-import { createStatement } from './statement.ts'
+import { assignPodLabels } from './pod-labels.ts'
+import { readClusterState, WORKLOAD_RESOURCES } from '../record/read-cluster-state.ts'
+import { quoteCommand } from '../record/check-result.ts'
+import { getErrorText, RE_NOT_MODELLED_WARNING } from '../record/public-view.ts'
+import { createRecorder, endSetup, recordCommand } from '../record/recorder.ts'
+import { CommandError } from '../record/recording.ts'
+import { startRecordedCluster } from '../record/start-cluster.ts'
+import { createStatement } from '../narrate/statement.ts'
 
 /** The start of a scene, or one click. */
 export interface SceneStep {
@@ -68,60 +68,7 @@ export interface PlayedBlock {
 
 const MAX_PODS_PER_NODE = 6
 const MAX_WORKLOADS = 3
-/** Leaves out kubectl's remarks on its own annotation, and on the pods of a drain, which the caption covers. */
 const RE_NOTABLE_WARNING = /^Warning: (?!resource \S+ (?:is missing|was previously)|ignoring DaemonSet|deleting Pods)/
-
-function quoteCommand({ text }: SceneCommand): string {
-  const line = filterCommand(text.split('\n')[0]!)
-  return `"${line.length > 60 ? `${line.slice(0, 59).trimEnd()}…` : line}"`
-}
-
-/** The first error with its details, since a command may print progress too. Or else all of the output. */
-function getErrorText(output: string): string {
-  return /^(?:error|The \w+ "[^"]*" is invalid).*(?:\n\* .*)*/im.exec(output)?.[0] ?? output
-}
-
-/** Suggests a fix for the errors that come from copying a command from elsewhere. */
-function suggestFix({ output, states: [{ nodes }] }: CommandRecord): string | undefined {
-  if (output.includes('manifests from a URL')) return 'Save the file beside the article, and pass its name to -f'
-  const kind = /no matches for kind "(\w+)"/.exec(output)?.[1]
-  const type = kind && resourceTypes.find(each => each.kind.toLowerCase() === kind.toLowerCase())
-  if (type)
-    return `Write "apiVersion: ${[type.group, type.version].filter(Boolean).join('/')}" and "kind: ${type.kind}"`
-  const node = /\bnodes? "([^"]*)" not found/.exec(output)?.[1]
-  if (node === undefined) return undefined
-  const closest = `node-${Number(/\d+$/.exec(node)?.[0])}`
-  return nodes[closest] ? `Write ${closest}` : `Use one of ${Object.keys(nodes).join(', ')}`
-}
-
-/** @throws {SceneBlockError} if the command's result isn't the expected one, or isn't modelled */
-function checkResult(command: SceneCommand, record: CommandRecord, { cluster }: ClusterRun): void {
-  const { output, isError } = record
-  const fix = suggestFix(record)
-  const fail = (message: string) => new SceneBlockError(command.line, message)
-  const messages = [...output.split('\n'), ...list<CoreEvent>(cluster, 'events').map(({ message = '' }) => message)]
-  const unmodelled = messages.find(line => line.includes('not modelled') && !RE_NOT_MODELLED_WARNING.test(line))
-  if (unmodelled) {
-    const reason = unmodelled.replace(/.*(?=not modelled)/, '')
-    throw fail(`${quoteCommand(command)} can't be simulated: ${reason}${fix ? `. ${fix}` : ''}`)
-  }
-  const unread = explainUnreadFile(command, output)
-  if (unread) throw fail(unread)
-  if (isError && !command.mustFail) {
-    const [first = '', second] = getErrorText(output)
-      .replace(/^(?:error|Error from server(?: \(\w+\))?): /, '')
-      .split('\n')
-    const reason = (/:\s*$/.test(first) && second ? `${first.trim()} ${second.replace(/^\* /, '')}` : first).replace(
-      /\.$/,
-      '',
-    )
-    const advice = fix ?? 'To show the failure, start the line with "! "'
-    throw fail(
-      `${quoteCommand(command)} fails: ${reason.replace(/^resource mapping not found .*: (?=no matches)/, '')}. ${advice}`,
-    )
-  }
-  if (!isError && command.mustFail) throw fail(`${quoteCommand(command)} succeeds. Remove the "! "`)
-}
 
 /** @throws {SceneBlockError} if the state doesn't fit on a slide */
 function checkSize({ pods, nodes, workloads }: ClusterState, line: number): void {
@@ -150,7 +97,7 @@ interface SceneContext {
   showsLateEnds: boolean
   explained: Set<Topic>
   labels: Map<string, PodLabel>
-  firstPod?: string
+  names: PodNames
   /** The Service that kubectl wrote last. */
   lastService?: string
   /** The names of the objects that the latest command with an effect changed. */
@@ -192,7 +139,7 @@ function createSteps(command: SceneCommand, index: number, record: CommandRecord
   const clicks = groupClicks(record, scene.explained, scene.showsLateEnds)
   const hasLateEnd = clicks.some(({ isLateEnd }) => isLateEnd)
   const steps = clicks.map(({ state: after, isMerged }, click): SceneStep & { eventTime: number } => {
-    assignPodLabels(after, scene.labels, scene.firstPod)
+    assignPodLabels(after, scene.labels, scene.names)
     const before = clicks[click - 1]?.state ?? start
     const changes = diffStates(before, after).flatMap(change => {
       const fact = facts.findLast(
@@ -254,27 +201,43 @@ function createSteps(command: SceneCommand, index: number, record: CommandRecord
   }))
 }
 
+/** @throws {SceneBlockError} if the command fails, or it or its effect isn't modelled */
+async function recordBlockCommand(recorder: Recorder, command: SceneCommand): Promise<CommandRecord> {
+  const record = await recordCommand(recorder, command).catch(error => {
+    throw error instanceof CommandError ? new SceneBlockError(command.line, error.message) : error
+  })
+
+  const messages = list<CoreEvent>(recorder.run.cluster, 'events').map(({ message = '' }) => message)
+  const unmodelled = messages.find(message => message.includes('not modelled'))?.replace(/.*(?=not modelled)/, '')
+  if (unmodelled) throw new SceneBlockError(command.line, `${quoteCommand(command)} can't be simulated: ${unmodelled}`)
+
+  return record
+}
+
 /** @throws {SceneBlockError} if a command fails, isn't modelled, or the result doesn't fit on a slide */
 export async function playSceneBlock(script: SceneScript, showsLateEnds = true): Promise<PlayedBlock> {
-  const run = startSceneRun(script.nodes)
+  const recorder = createRecorder(startRecordedCluster({ nodes: script.nodes }), {
+    files: script.files,
+    service: script.visitors?.service,
+    firstLetter: script.firstPod,
+    isVerbatim: true,
+    explainUnreadFile,
+  })
+  const { run } = recorder
   const scene: SceneContext = {
     service: script.visitors?.service,
     showsLateEnds,
     explained: new Set(),
     labels: new Map(),
-    firstPod: script.firstPod,
+    names: recorder.names,
     changed: [],
   }
   const executed: ExecutedCommand[] = []
-  // This also removes the terminal's sample manifest, which would hide a missing file.
-  const terminal = diffTerminalStates(INITIAL_TERMINAL_STATE, createTerminalState(script.files))
-  if (terminal) performAction(run, { does: { terminal } })
 
   async function execute(command: SceneCommand): Promise<CommandRecord> {
-    const shortNames = new Map([...scene.labels.values()].filter(hasLetter).map(({ short, name }) => [short, name]))
-    const record = await recordCommand(run, command, { service: scene.service, shortNames })
-    checkResult(command, record, run)
+    const record = await recordBlockCommand(recorder, command)
     const isSetup = script.begin.includes(command)
+    if (isSetup) endSetup(recorder)
     executed.push({ command, record, isSetup, hasVisitors: Boolean(script.visitors), ...listObjects(run.cluster) })
     if (record.hasActed) scene.changed = listChangedNames(record)
     scene.lastService =
@@ -286,7 +249,7 @@ export async function playSceneBlock(script: SceneScript, showsLateEnds = true):
   for (const command of script.begin) await execute(command)
   const start = readClusterState(run.cluster, scene.service)
   checkSize(start, script.begin.at(-1)?.line ?? 0)
-  assignPodLabels(start, scene.labels, scene.firstPod)
+  assignPodLabels(start, scene.labels, scene.names)
   const steps: SceneStep[] = [
     { state: start, statements: describeStart(start), changed: [], service: scene.service ?? scene.lastService },
   ]

@@ -1,5 +1,5 @@
 /** Pods of one ReplicaSet, or of another owner and one image, form a group with its own colour. */
-import type { ClusterState, PodState, WorkloadState } from './cluster-state.ts'
+import type { ClusterState, PodState, WorkloadState } from '../record/cluster-state.ts'
 import type { PlayedBlock } from './play-scene-block.ts'
 
 export interface PodGroup {

@@ -1,7 +1,7 @@
 /** Checks a caption's statements against the API objects of a replayed cluster, without the code that derived them. */
 import type { Simulation } from '#cluster/simulation'
 import type { PlayedBlock } from '../../src/scene-block/play-scene-block.ts'
-import type { Statement } from '../../src/scene-block/statement.ts'
+import type { Statement } from '../../src/narrate/statement.ts'
 import { resourceTypes } from '#cluster/apiserver'
 import { list } from '#cluster/simulation'
 import { runCurl } from '../../src/curl.ts'

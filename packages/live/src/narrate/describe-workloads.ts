@@ -1,7 +1,7 @@
 /** Statements about Deployments and the other owners of pods. */
-import type { ClusterState } from './cluster-state.ts'
+import type { ClusterState } from '../record/cluster-state.ts'
 import type { ClickChange, ClickContext, Statement } from './statement.ts'
-import { countReadyPods, findReplicaSets, getRootId, listPodsOf } from './cluster-state.ts'
+import { countReadyPods, findReplicaSets, getRootId, listPodsOf } from '../record/cluster-state.ts'
 import { createStatement, explainOnce } from './statement.ts'
 
 const sumDesired = ({ workloads }: ClusterState, ids: readonly string[]) =>

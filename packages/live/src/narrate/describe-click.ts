@@ -1,9 +1,9 @@
 /** Turns the difference between two clicks into statements: cause, decision and result. */
-import type { ClusterState } from './cluster-state.ts'
-import type { ApiWrite } from './record-command.ts'
+import type { ClusterState } from '../record/cluster-state.ts'
+import type { ApiWrite } from '../record/recording.ts'
 import type { ClickContext, Statement } from './statement.ts'
 import { resourceTypes } from '#cluster/apiserver'
-import { countReadyPods, getErrorRate, getRootId } from './cluster-state.ts'
+import { countReadyPods, getErrorRate, getRootId } from '../record/cluster-state.ts'
 import { describePodReports } from './describe-pod-reports.ts'
 import { describeBlockedEvictions, describePodTurnover } from './describe-pod-turnover.ts'
 import { describeScheduling } from './describe-scheduling.ts'

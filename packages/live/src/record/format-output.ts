@@ -1,8 +1,7 @@
 import type { Table } from '#scenes/charts'
-import type { PlayedBlock, SceneStep } from './play-scene-block.ts'
+import type { ShownOutput } from './recording.ts'
 import { formatTable, getCommandColumns, wrapColumns } from '#scenes/charts'
 import { VIEW_SIZE } from '#scenes/size'
-import { hasLetter } from './pod-labels.ts'
 
 /** A header and four pods. */
 export const MAX_OUTPUT_LINES = 5
@@ -95,20 +94,24 @@ function shortenWarning(line: string, columns: number): string {
   return isLong ? line.replace(RE_PARENTHESES, '(…)') : line
 }
 
-/** Fits a command's output into the command bar. In a table, each pod's row starts with its letter. */
+/**
+ * Fits a command's output into the command bar. In a table, each pod's row starts with its label.
+ * @param output with the names of the objects whose rows matter most
+ * @param labels by the pods' real names
+ * @param columns the width in characters
+ */
 export function formatOutput(
-  { text, isError, changed = [] }: NonNullable<SceneStep['output']>,
-  labels: PlayedBlock['labels'],
+  output: ShownOutput & { changed?: readonly string[] },
+  labels: ReadonlyMap<string, string>,
+  columns = getCommandColumns(VIEW_SIZE.width),
 ): FormattedOutput {
-  const columns = getCommandColumns(VIEW_SIZE.width)
+  const { text, isError, changed = [] } = output
   const printed = text
     .replaceAll('\t', '  ')
     .split('\n')
     .filter(line => line.trim() !== '')
     .map(line => shortenWarning(line, columns))
-  const pods = Object.values(labels).filter(hasLetter)
-  const findLetter = (line: string) =>
-    pods.findLast(({ name }) => line.replace(/^pod\//, '').startsWith(`${name}  `))?.short ?? ''
+  const findLetter = (line: string) => labels.get(/^(?:pod\/)?(\S+) {2}/.exec(line)?.[1] ?? '') ?? ''
   const indent = printed.map(findLetter).reduce((most, letter) => Math.max(most, letter ? letter.length + 1 : 0), 0)
   const table = isError ? undefined : parseTable(printed)
   const fitted = table && fitTable(table, columns - indent, changed)

@@ -1,5 +1,5 @@
 /** Statements about who deletes and creates pods, and why. */
-import type { ClusterState, PodState } from './cluster-state.ts'
+import type { ClusterState, PodState } from '../record/cluster-state.ts'
 import type { ClickContext, PodChange, Statement } from './statement.ts'
 import { createStatement, describeAll, describeGroups, findPodChanges, getLabels } from './statement.ts'
 

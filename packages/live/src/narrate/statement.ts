@@ -1,7 +1,7 @@
-import type { ClusterState, PodState } from './cluster-state.ts'
-import type { ChangeType } from './diff-states.ts'
-import type { Topic } from './group-clicks.ts'
-import type { ApiWrite, CommandRecord } from './record-command.ts'
+import type { ClusterState, PodState } from '../record/cluster-state.ts'
+import type { ChangeType } from '../record/diff-states.ts'
+import type { Topic } from '../scene-block/group-clicks.ts'
+import type { ApiWrite, CommandRecord } from '../record/recording.ts'
 
 /** A sentence of a caption, in no particular language: a message under `scene-block.say` and its parameters. */
 export interface Statement {

@@ -1,6 +1,6 @@
-import type { ClusterRun } from '../cluster-run.ts'
+import type { ClusterOptions, Simulation } from '#cluster/simulation'
 import { setLatency, startCluster } from '#cluster/simulation'
-import { createRun } from '../cluster-run.ts'
+import { getSwitches } from '../switches.ts'
 
 /**
  * One-way delays in ms. They keep the stages of a command apart: kubectl finishes before the controllers react, they
@@ -8,12 +8,13 @@ import { createRun } from '../cluster-run.ts'
  */
 const LATENCY = { controllers: 20, scheduler: 120, runtime: 200 }
 
-/** Starts the empty cluster of a scene block. */
-export function startSceneRun(nodes: number): ClusterRun {
-  const cluster = startCluster({ nodes })
+/** Starts the empty cluster of a scene block, a watch or a lab. */
+export function startRecordedCluster(options: Pick<ClusterOptions, 'nodes' | 'scheduler' | 'drawn'>): Simulation {
+  const cluster = startCluster(options)
   setLatency(cluster, ['kube-controller-manager', 'kube-apiserver'], LATENCY.controllers)
   setLatency(cluster, ['kube-scheduler', 'kube-apiserver'], LATENCY.scheduler)
-  for (let node = 1; node <= nodes; node++)
-    setLatency(cluster, [`kubelet/node-${node}`, `containerd/node-${node}`], LATENCY.runtime)
-  return createRun('scene', cluster)
+  for (const { id } of getSwitches(cluster).filter(({ isNode }) => isNode))
+    setLatency(cluster, [`kubelet/${id}`, `containerd/${id}`], LATENCY.runtime)
+
+  return cluster
 }

@@ -125,10 +125,10 @@ function readPodStatus(pod: Pod): Pick<PodState, 'status' | 'reason' | 'exitCode
   return { status: isInitializing ? 'initializing' : 'starting' }
 }
 
-function readPod(pod: Pod, events: readonly CoreEvent[]): PodState {
+/** `own` are the Events about the pod. */
+function readPod(pod: Pod, own: readonly CoreEvent[]): PodState {
   const { metadata, spec, status } = pod
   const containers = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])]
-  const own = events.filter(({ involvedObject }) => involvedObject.uid === metadata.uid)
   const finishedAt = status?.containerStatuses?.[0]?.state?.terminated?.finishedAt
   const restarts = containers.reduce((sum, { restartCount }) => sum + restartCount, 0)
   const kill = own.find(({ reason, message = '' }) => reason === 'Killing' && message.includes(' probe, '))
@@ -136,6 +136,7 @@ function readPod(pod: Pod, events: readonly CoreEvent[]): PodState {
     name: metadata.name ?? '',
     namespace: metadata.namespace,
     generateName: metadata.generateName,
+    templateHash: metadata.labels?.['pod-template-hash'],
     owner: getController(pod)?.uid,
     ownerKind: getController(pod)?.kind,
     node: spec.nodeName,
@@ -186,6 +187,7 @@ function readServices(cluster: Simulation): ClusterState['services'] {
 /** `service` is the Service that gets visitors. */
 export function readClusterState(cluster: Simulation, service?: string): ClusterState {
   const events = list<CoreEvent>(cluster, 'events')
+  const eventsByUid = Map.groupBy(events, ({ involvedObject }) => involvedObject.uid)
   const indexByUid = <O extends KubernetesObject, State>(objects: O[], read: (object: O) => State) =>
     objects.map((object): [string, State] => [object.metadata.uid ?? '', read(object)])
   return {
@@ -197,7 +199,9 @@ export function readClusterState(cluster: Simulation, service?: string): Cluster
         indexByUid(list<Workload>(cluster, resource), workload => readWorkload(kind, workload)),
       ),
     ),
-    pods: Object.fromEntries(indexByUid(list<Pod>(cluster, 'pods'), pod => readPod(pod, events))),
+    pods: Object.fromEntries(
+      indexByUid(list<Pod>(cluster, 'pods'), pod => readPod(pod, eventsByUid.get(pod.metadata.uid) ?? [])),
+    ),
     warnings: Object.fromEntries(
       events
         .filter(({ type }) => type === 'Warning')

@@ -22,6 +22,8 @@ export interface PodState {
   namespace?: string
   /** The prefix of a generated name. */
   generateName?: string
+  /** The part of that prefix that tells a Deployment's ReplicaSets apart. */
+  templateHash?: string
   /** UID of its controller. */
   owner?: string
   ownerKind?: string

@@ -16,6 +16,7 @@ it.each(['OrderedReady', 'Parallel'])("spreads a StatefulSet's pods without a Se
   await cluster.kubectl('create -f -', JSON.stringify(set))
   cluster.pass(30_000)
 
-  const replicas = (cluster.list('pods') as Pod[]).filter(({ metadata }) => metadata.labels?.app === 'db')
+  const pods = cluster.list('pods') as unknown as Pod[]
+  const replicas = pods.filter(({ metadata }) => metadata.labels?.app === 'db')
   expect(replicas.map(replica => replica.spec.nodeName)).toEqual(['node-2', 'node-1'])
 })

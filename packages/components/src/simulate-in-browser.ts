@@ -19,11 +19,11 @@ async function playScript(name: string, input: unknown): Promise<Chapter> {
 
 async function playAndDraw({ name, input, language }: SimulationRequest, messages: Messages): Promise<SceneData> {
   const story = await Promise.all(getScenesToPlay(name, input).map(chapter => playScript(chapter, input)))
-  const translate = createTranslator(language, messages)
-  if (story[0]?.frames[0]?.chart?.type !== 'scheduling-lab') return drawStory(story, name, translate)
+  const isLab = story[0]?.frames[0]?.chart?.type === 'scheduling-lab'
+  if (!isLab) return drawStory(story, name, createTranslator(language, messages))
 
   const { addLabMessages } = await import('./scheduler/lab/add-lab-messages.ts')
-  return drawStory(story, name, addLabMessages(translate, language))
+  return drawStory(story, name, addLabMessages(language, messages))
 }
 
 /**

@@ -611,6 +611,132 @@ scene:
     ready-of: '{ready, number} of {wanted, number} ready'
 
 # More captions are in talk/locales/.
+  terms:
+    pods: '{count, number} pods'
+    seconds: '{count, number} s'
+    minutes: '{count, number} min'
+    label: >-
+      {id, select, deploymentcontroller {Deployment controller} replicasetcontroller {ReplicaSet controller}
+      statefulsetcontroller {StatefulSet controller} daemonsetcontroller {DaemonSet controller} jobcontroller {Job controller}
+      cronjobcontroller {CronJob controller} endpointslicecontroller {EndpointSlice controller} nodecontroller {node controller}
+      taintevictioncontroller {taint eviction controller} namespacecontroller {namespace controller}
+      garbagecollector {garbage collector} podgarbagecollector {pod garbage collector} ttlafterfinishedcontroller {TTL controller}
+      horizontalpodautoscaler {autoscaler} kubescheduler {scheduler} other {{name}}}
+    subject: the {name}
+  say:
+    cluster: 'The cluster has {nodes, plural, one {# node} other {# nodes}} and {total, plural, =0 {no pods} one {# pod} other {# pods}}.'
+    tally: '{kind} {name} has {desired, plural, =0 {no replicas} other {{ready, number} of {desired, plural, one {# pod} other {# pods}} Ready}}.'
+    dots: Each dot is a visitor.
+    exec: kubectl runs {program} in {pod}.
+    fails: The command fails.
+    then-fails: Then the command fails.
+    create-object: '{actor} creates {kind} {name}.'
+    update-object: '{actor} updates {kind} {name}.'
+    delete-object: '{actor} deletes {kind} {name}.'
+    label-object: '{actor} changes the labels of {kind, select, Node {} Pod {} other {{kind} }}{name}.'
+    selector-object: '{actor} changes the selector of {kind} {name}.'
+    undo: '{actor} rolls {kind} {name} back to an earlier template, with {image}.'
+    refused: 'The API server refuses to create another pod: {message}.'
+    exit-again-code: '{count, plural, one {It exits} other {They exit}} again with code {code}.'
+    exit-again-reason: '{count, plural, one {It stops} other {They stop}} again: {reason}.'
+    create-workload: '{actor} creates {kind} {name}, which asks for {desired, plural, one {# pod} other {# pods}}.'
+    create-cronjob: '{actor} creates CronJob {name}, with the schedule {schedule}.'
+    create-job: '{actor} creates a {kind}.'
+    scale: '{actor} scales {kind} {name} from {from, plural, one {# replica} other {# replicas}} to {desired, number}.'
+    template: '{actor} changes the pod template of {kind} {name}.'
+    image: '{actor} changes the pod template of {kind} {name} to {image}.'
+    pause: '{actor} pauses {kind} {name}: changes to its template start no rollout.'
+    resume: '{actor} resumes {kind} {name}.'
+    create-replicaset: The Deployment controller creates a ReplicaSet.
+    scale-replicaset: The Deployment controller scales the ReplicaSet to {desired, number}.
+    delete-replicaset: '{actor} deletes a ReplicaSet.'
+    rollout-both: 'The Deployment controller scales the {target, select, new {new} other {restored}} ReplicaSet up to {up, number} and the {target, select, new {old} other {other}} {sets, plural, one {one} other {ones}} down to {down, number}.'
+    rollout-up: 'The Deployment controller scales the {target, select, new {new} other {restored}} ReplicaSet up to {up, number}.'
+    rollout-down: 'The Deployment controller scales the {target, select, new {old} other {other}} {sets, plural, one {ReplicaSet} other {ReplicaSets}} down to {down, number}.'
+    rollout-share: 'The Deployment controller splits the replicas: {up, number} for the current template and {down, number} for older ones.'
+    rollout-repeats: This repeats as pods become Ready.
+    rollout-limits: 'Its limits: at least {minAvailable, number} available, at most {maxTotal, number} in total.'
+    rollout-complete: 'The rollout is complete: {desired, plural, one {# pod runs} other {# pods run}} {image}.'
+    rollout-unfinished: 'The rollout is unfinished: {ready, plural, one {# old pod is} other {# old pods are}} still Ready.'
+    rollout-paused: 'The Deployment is paused, so nothing rolls out.'
+    rollback: The old ReplicaSet stays, empty, for a rollback.
+    job-complete: Job {name} is complete.
+    job-backoff: 'The Job has exceeded its backoffLimit of {backoffLimit, number}, so it is marked Failed.'
+    result: '{kind} {name} reports {reason}.'
+    create-pod: '{actor} creates {count, plural, one {pod } other {}}{pods}.'
+    create: '{actor} creates {pods}.'
+    created: '{pods} {count, plural, one {is} other {are}} created.'
+    replace: '{actor} creates {pods} as {count, plural, one {a replacement} other {replacements}}.'
+    recreate: 'Once the old {count, plural, one {pod is} other {pods are}} gone, {actor} creates {pods} again, with the same {count, plural, one {name} other {names}}.'
+    in-order: '{actor} {actions}.'
+    creates: creates {pods}
+    deletes: deletes {pods}
+    in-turns: '{actor} deletes and creates pods in turns.'
+    unschedulable-short: '{pods} {count, plural, one {stays} other {stay}} Pending.'
+    refused-short: The API server refuses to create another pod.
+    warning-short: '{object} reports {reason}.'
+    create-next: Only now does {actor} create {pods}.
+    retry: After a back-off of {delay}, {actor} creates {pods}.
+    no-node: '{count, plural, one {It has} other {They have}} no node yet.'
+    bind: The scheduler binds {bindings}.
+    binding: '{pods} to {node}'
+    bind-many: The scheduler binds {pods} to nodes.
+    unschedulable: '{pods} {count, plural, one {stays} other {stay}} Pending. {message}.'
+    ready: '{pods} {count, plural, one {is} other {are}} Ready.'
+    more-ready: '{count, number} more pods are Ready.'
+    unready: '{pods} {count, plural, one {is} other {are}} running, but not Ready.'
+    probe-unready: '{pods} {count, plural, one {fails its readiness probe: it is} other {fail their readiness probes: they are}} running, but not Ready.'
+    initializing: '{pods} {count, plural, one {waits for its init container} other {wait for their init containers}} to finish.'
+    cannot-start: '{pods} can’t start: {reason}.'
+    exit-code: 'The {count, plural, one {container in {pods} exits} other {containers in {pods} exit}} with code {code}.'
+    exit-reason: 'The {count, plural, one {container in {pods} stops} other {containers in {pods} stop}}: {reason}.'
+    restart: 'The kubelet restarts the {count, plural, one {container} other {containers}} in {pods} (restart {restarts, number}).'
+    probe-restart: 'The {probe} probe of {pods} fails, so the kubelet restarts the container (restart {restarts, number}).'
+    fail-code: '{pods} {count, plural, one {fails} other {fail}} with exit code {code}.'
+    fail-reason: '{pods} {count, plural, one {fails} other {fail}}: {reason}.'
+    complete: '{pods} {count, plural, one {completes} other {complete}}.'
+    object-gone: '{kind} {name} is gone.'
+    orphan: '{actor} leaves its {total, plural, one {{kind}} other {# {kind}s}} in place, without an owner.'
+    released: '{pods} no longer {count, plural, one {has} other {have}} an owner.'
+    delete: '{actor} deletes {pods}.'
+    deleted: '{pods} {count, plural, one {is} other {are}} deleted.'
+    delete-cascade: '{actor} deletes the ReplicaSet, then {pods}.'
+    delete-highest: '{actor} deletes {pods}, the pod with the highest ordinal.'
+    evict: '{actor} evicts {pods}.'
+    stays: '{pods} {count, plural, one {stays, because it belongs} other {stay, because they belong}} to a DaemonSet.'
+    budget: A disruption budget blocks the eviction of {pods}.
+    preempt: The scheduler preempts {pods} to make room for a pod with a higher priority.
+    toleration: '{delay} later, the toleration runs out and {pods} {count, plural, one {is} other {are}} evicted.'
+    taint-evict: '{pods} {count, plural, one {is} other {are}} evicted because of a NoExecute taint.'
+    gone: '{pods} {count, plural, one {is} other {are}} gone.'
+    warning: '{object} reports {reason}: {message}'
+    switch-component: 'The {component, select, controllers {controller manager} scheduler {scheduler} other {API server}} {state, select, on {starts again} other {stops}}.'
+    node-off: '{node} stops.'
+    node-on: '{node} starts again.'
+    node-cut: '{node} is cut off from the API server.'
+    node-healed: '{node} can reach the API server again.'
+    still-ready: The API server still lists it as Ready.
+    node-lost: '{delay} later, the node controller marks {node} NotReady: its heartbeats have stopped.'
+    node-not-ready: '{node} is NotReady.'
+    node-ready: '{node} is Ready.'
+    node-cordoned: '{actor} cordons {node}, which makes it unschedulable{except, select, daemonsets {, except for DaemonSet pods} other {}}.'
+    node-uncordoned: '{actor} uncordons {node}. It is schedulable again, but running pods don’t move to it.'
+    node-tainted: '{actor} taints {node} with {taints}.'
+    node-untainted: '{actor} removes {taints} from {node}.'
+    node-deleted: '{actor} deletes {node}.'
+    endpoints-added: Service {service} adds {pods} to its endpoints.
+    endpoints-removed: Service {service} stops sending visitors to {pods}.
+    no-endpoints: Service {service} has no endpoints, so every visitor gets an error.
+    errors: '{percent, number}% of visitors get an error.'
+    shares: 'Visitors: {shares}.'
+    share: '{percent, number}% {name}'
+    starting: '{pods} {count, plural, one {is} other {are}} starting.'
+    placed: '{placements}.'
+    placement: '{pods} {count, plural, one {runs} other {run}} on {node}'
+    placed-many: '{pods} run on {nodes, plural, one {# node} other {# nodes}}.'
+    rollout-complete-short: 'The rollout is complete.'
+    undo-short: '{actor} rolls {kind} {name} back to an earlier template.'
+    node-joined: '{actor} adds {node} to the cluster.'
 scenes:
   scheduler-decision:
     captions:
@@ -765,9 +891,6 @@ scene-controls:
   refused: This field runs one kubectl write. For other commands, open the Terminal.
 scene-block:
   text: '{text}'
-  pods: '{count, number} pods'
-  seconds: '{count, number} s'
-  minutes: '{count, number} min'
   percent: '{percent, number}%'
   elapsed: after {duration}
   pending: no node yet
@@ -776,14 +899,6 @@ scene-block:
   exit-code: exit code {code}
   node: '{node}: {state, select, notready {NotReady} off {off} cut {cut off} cordoned {cordoned} tainted {tainted} other {deleted}}'
   simplified: 'Simplified: visitors follow the Service’s endpoints at once. kube-proxy takes up to a second, so without a preStop hook, some requests fail when a pod stops.'
-  label: >-
-    {id, select, deploymentcontroller {Deployment controller} replicasetcontroller {ReplicaSet controller}
-    statefulsetcontroller {StatefulSet controller} daemonsetcontroller {DaemonSet controller} jobcontroller {Job controller}
-    cronjobcontroller {CronJob controller} endpointslicecontroller {EndpointSlice controller} nodecontroller {node controller}
-    taintevictioncontroller {taint eviction controller} namespacecontroller {namespace controller}
-    garbagecollector {garbage collector} podgarbagecollector {pod garbage collector} ttlafterfinishedcontroller {TTL controller}
-    horizontalpodautoscaler {autoscaler} kubescheduler {scheduler} other {{name}}}
-  subject: '{id, select, kubectl {kubectl} other {the {name}}}'
   card:
     ready: '{ready, number}/{desired, number} Ready'
     template: 'template: {image}'
@@ -811,113 +926,6 @@ scene-block:
     restarts: '{pod}: {count, plural, one {# restart} other {# restarts}}'
     terminating: terminating
     down: down with its node
-  say:
-    cluster: 'The cluster has {nodes, plural, one {# node} other {# nodes}} and {total, plural, =0 {no pods} one {# pod} other {# pods}}.'
-    tally: '{kind} {name} has {desired, plural, =0 {no replicas} other {{ready, number} of {desired, plural, one {# pod} other {# pods}} Ready}}.'
-    dots: Each dot is a visitor.
-    exec: kubectl runs {program} in {target}.
-    fails: The command fails.
-    then-fails: Then the command fails.
-    create-object: '{actor} creates {kind} {name}.'
-    update-object: '{actor} updates {kind} {name}.'
-    delete-object: '{actor} deletes {kind} {name}.'
-    label-object: '{actor} changes the labels of {kind, select, Node {} Pod {} other {{kind} }}{name}.'
-    selector-object: '{actor} changes the selector of {kind} {name}.'
-    undo: '{actor} rolls {kind} {name} back to an earlier template, with {image}.'
-    refused: 'The API server refuses to create another pod: {message}.'
-    exit-again-code: '{count, plural, one {It exits} other {They exit}} again with code {code}.'
-    exit-again-reason: '{count, plural, one {It stops} other {They stop}} again: {reason}.'
-    create-workload: '{actor} creates {kind} {name}, which asks for {desired, plural, one {# pod} other {# pods}}.'
-    create-cronjob: '{actor} creates CronJob {name}, with the schedule {schedule}.'
-    create-job: '{actor} creates a {kind}.'
-    scale: '{actor} scales {kind} {name} from {from, plural, one {# replica} other {# replicas}} to {desired, number}.'
-    template: '{actor} changes the pod template of {kind} {name}.'
-    image: '{actor} changes the pod template of {kind} {name} to {image}.'
-    pause: '{actor} pauses {kind} {name}: changes to its template start no rollout.'
-    resume: '{actor} resumes {kind} {name}.'
-    create-replicaset: The Deployment controller creates a ReplicaSet.
-    scale-replicaset: The Deployment controller scales the ReplicaSet to {desired, number}.
-    delete-replicaset: '{actor} deletes a ReplicaSet.'
-    rollout-both: 'The Deployment controller scales the {target, select, new {new} other {restored}} ReplicaSet up to {up, number} and the {target, select, new {old} other {other}} {sets, plural, one {one} other {ones}} down to {down, number}.'
-    rollout-up: 'The Deployment controller scales the {target, select, new {new} other {restored}} ReplicaSet up to {up, number}.'
-    rollout-down: 'The Deployment controller scales the {target, select, new {old} other {other}} {sets, plural, one {ReplicaSet} other {ReplicaSets}} down to {down, number}.'
-    rollout-share: 'The Deployment controller splits the replicas: {up, number} for the current template and {down, number} for older ones.'
-    rollout-repeats: This repeats as pods become Ready.
-    rollout-limits: 'Its limits: at least {minAvailable, number} available, at most {maxTotal, number} in total.'
-    rollout-complete: 'The rollout is complete: {desired, plural, one {# pod runs} other {# pods run}} {image}.'
-    rollout-unfinished: 'The rollout is unfinished: {ready, plural, one {# old pod is} other {# old pods are}} still Ready.'
-    rollout-paused: 'The Deployment is paused, so nothing rolls out.'
-    rollback: The old ReplicaSet stays, empty, for a rollback.
-    job-complete: Job {name} is complete.
-    job-backoff: 'The Job has exceeded its backoffLimit of {backoffLimit, number}, so it is marked Failed.'
-    result: '{kind} {name} reports {reason}.'
-    create-pod: '{actor} creates {count, plural, one {pod } other {}}{pods}.'
-    create: '{actor} creates {pods}.'
-    created: '{pods} {count, plural, one {is} other {are}} created.'
-    replace: '{actor} creates {pods} as {count, plural, one {a replacement} other {replacements}}.'
-    recreate: 'Once the old {count, plural, one {pod is} other {pods are}} gone, {actor} creates {pods} again, with the same {count, plural, one {name} other {names}}.'
-    in-order: '{actor} {actions}.'
-    creates: creates {pods}
-    deletes: deletes {pods}
-    in-turns: '{actor} deletes and creates pods in turns.'
-    unschedulable-short: '{pods} {count, plural, one {stays} other {stay}} Pending.'
-    refused-short: The API server refuses to create another pod.
-    warning-short: '{object} reports {reason}.'
-    create-next: Only now does {actor} create {pods}.
-    retry: After a back-off of {delay}, {actor} creates {pods}.
-    no-node: '{count, plural, one {It has} other {They have}} no node yet.'
-    bind: The scheduler binds {bindings}.
-    binding: '{pods} to {node}'
-    bind-many: The scheduler binds {pods} to nodes.
-    unschedulable: '{pods} {count, plural, one {stays} other {stay}} Pending. {message}.'
-    ready: '{pods} {count, plural, one {is} other {are}} Ready.'
-    more-ready: '{count, number} more pods are Ready.'
-    unready: '{pods} {count, plural, one {is} other {are}} running, but not Ready.'
-    probe-unready: '{pods} {count, plural, one {fails its readiness probe: it is} other {fail their readiness probes: they are}} running, but not Ready.'
-    initializing: '{pods} {count, plural, one {waits for its init container} other {wait for their init containers}} to finish.'
-    cannot-start: '{pods} can’t start: {reason}.'
-    exit-code: 'The {count, plural, one {container in {pods} exits} other {containers in {pods} exit}} with code {code}.'
-    exit-reason: 'The {count, plural, one {container in {pods} stops} other {containers in {pods} stop}}: {reason}.'
-    restart: 'The kubelet restarts the {count, plural, one {container} other {containers}} in {pods} (restart {restarts, number}).'
-    probe-restart: 'The {probe} probe of {pods} fails, so the kubelet restarts the container (restart {restarts, number}).'
-    fail-code: '{pods} {count, plural, one {fails} other {fail}} with exit code {code}.'
-    fail-reason: '{pods} {count, plural, one {fails} other {fail}}: {reason}.'
-    complete: '{pods} {count, plural, one {completes} other {complete}}.'
-    object-gone: '{kind} {name} is gone.'
-    orphan: '{actor} leaves its {total, plural, one {{kind}} other {# {kind}s}} in place, without an owner.'
-    released: '{pods} no longer {count, plural, one {has} other {have}} an owner.'
-    delete: '{actor} deletes {pods}.'
-    deleted: '{pods} {count, plural, one {is} other {are}} deleted.'
-    delete-cascade: '{actor} deletes the ReplicaSet, then {pods}.'
-    delete-highest: '{actor} deletes {pods}, the pod with the highest ordinal.'
-    evict: '{actor} evicts {pods}.'
-    stays: '{pods} {count, plural, one {stays, because it belongs} other {stay, because they belong}} to a DaemonSet.'
-    budget: A disruption budget blocks the eviction of {pods}.
-    preempt: The scheduler preempts {pods} to make room for a pod with a higher priority.
-    toleration: '{delay} later, the toleration runs out and {pods} {count, plural, one {is} other {are}} evicted.'
-    taint-evict: '{pods} {count, plural, one {is} other {are}} evicted because of a NoExecute taint.'
-    gone: '{pods} {count, plural, one {is} other {are}} gone.'
-    warning: '{object} reports {reason}: {message}'
-    switch-component: 'The {component, select, controllers {controller manager} scheduler {scheduler} other {API server}} {state, select, on {starts again} other {stops}}.'
-    node-off: '{node} stops.'
-    node-on: '{node} starts again.'
-    node-cut: '{node} is cut off from the API server.'
-    node-healed: '{node} can reach the API server again.'
-    still-ready: The API server still lists it as Ready.
-    node-lost: '{delay} later, the node controller marks {node} NotReady: its heartbeats have stopped.'
-    node-not-ready: '{node} is NotReady.'
-    node-ready: '{node} is Ready.'
-    node-cordoned: '{actor} cordons {node}, which makes it unschedulable.'
-    node-uncordoned: '{actor} uncordons {node}. It is schedulable again, but running pods don’t move to it.'
-    node-tainted: '{actor} taints {node} with {taints}.'
-    node-untainted: '{actor} removes {taints} from {node}.'
-    node-deleted: '{actor} deletes {node}.'
-    endpoints-added: Service {service} adds {pods} to its endpoints.
-    endpoints-removed: Service {service} stops sending visitors to {pods}.
-    no-endpoints: Service {service} has no endpoints, so every visitor gets an error.
-    errors: '{percent, number}% of visitors get an error.'
-    shares: 'Visitors: {shares}.'
-    share: '{percent, number}% {name}'
 reading:
   title: '{title}: the article'
   contents: Contents

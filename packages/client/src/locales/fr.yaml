@@ -604,6 +604,132 @@ scene:
     ready-of: '{ready, number} sur {wanted, number} {wanted, plural, one {prêt} other {prêts}}'
 
 # More captions are in talk/locales/.
+  terms:
+    pods: '{count, number} pods'
+    seconds: '{count, number} s'
+    minutes: '{count, number} min'
+    label: >-
+      {id, select, deploymentcontroller {contrôleur de Deployment} replicasetcontroller {contrôleur de ReplicaSet}
+      statefulsetcontroller {contrôleur de StatefulSet} daemonsetcontroller {contrôleur de DaemonSet} jobcontroller {contrôleur de Job}
+      cronjobcontroller {contrôleur de CronJob} endpointslicecontroller {contrôleur d’EndpointSlice} nodecontroller {contrôleur de nœuds}
+      taintevictioncontroller {contrôleur d’éviction} namespacecontroller {contrôleur de namespace}
+      garbagecollector {garbage collector} podgarbagecollector {garbage collector de pods} ttlafterfinishedcontroller {contrôleur de TTL}
+      horizontalpodautoscaler {contrôleur de HPA} kubescheduler {scheduler} other {{name}}}
+    subject: le {name}
+  say:
+    cluster: 'Le cluster a {nodes, plural, one {# nœud} other {# nœuds}} et {total, plural, =0 {aucun pod} one {# pod} other {# pods}}.'
+    tally: 'Le {kind} {name} {desired, plural, =0 {n’a aucun réplica} other {a {ready, plural, one {# pod} other {# pods}} Ready sur {desired, number}}}.'
+    dots: Chaque point est un visiteur.
+    exec: kubectl exécute {program} dans {pod}.
+    fails: La commande échoue.
+    then-fails: Puis la commande échoue.
+    create-object: '{actor} crée l’objet {kind} {name}.'
+    update-object: '{actor} modifie l’objet {kind} {name}.'
+    delete-object: '{actor} supprime l’objet {kind} {name}.'
+    label-object: '{actor} modifie les labels {kind, select, Node {de} Pod {du pod} other {de l’objet {kind}}} {name}.'
+    selector-object: '{actor} modifie le sélecteur du {kind} {name}.'
+    undo: '{actor} ramène le {kind} {name} à un modèle antérieur, avec {image}.'
+    refused: 'Le serveur d’API refuse de créer un pod de plus : {message}.'
+    exit-again-code: '{count, plural, one {Il s’arrête} other {Ils s’arrêtent}} de nouveau avec le code {code}.'
+    exit-again-reason: '{count, plural, one {Il s’arrête} other {Ils s’arrêtent}} de nouveau : {reason}.'
+    create-workload: '{actor} crée le {kind} {name}, qui demande {desired, plural, one {# pod} other {# pods}}.'
+    create-cronjob: '{actor} crée le CronJob {name}, planifié par {schedule}.'
+    create-job: '{actor} crée un {kind}.'
+    scale: '{actor} fait passer le {kind} {name} de {from, number} à {desired, plural, one {# réplica} other {# réplicas}}.'
+    template: '{actor} modifie le modèle de pod du {kind} {name}.'
+    image: '{actor} fait passer le modèle de pod du {kind} {name} à {image}.'
+    pause: '{actor} met en pause le {kind} {name} : changer son modèle ne déploie plus rien.'
+    resume: '{actor} relance le {kind} {name}.'
+    create-replicaset: Le contrôleur de Deployment crée un ReplicaSet.
+    scale-replicaset: Le contrôleur de Deployment règle le ReplicaSet à {desired, number}.
+    delete-replicaset: '{actor} supprime un ReplicaSet.'
+    rollout-both: 'Le contrôleur de Deployment porte le {target, select, new {nouveau ReplicaSet} other {ReplicaSet restauré}} à {up, number} et réduit {target, select, new {{sets, plural, one {l’ancien} other {les anciens}}} other {{sets, plural, one {l’autre} other {les autres}}}} à {down, number}.'
+    rollout-up: 'Le contrôleur de Deployment porte le {target, select, new {nouveau ReplicaSet} other {ReplicaSet restauré}} à {up, number}.'
+    rollout-down: 'Le contrôleur de Deployment réduit {target, select, new {{sets, plural, one {l’ancien} other {les anciens}}} other {{sets, plural, one {l’autre} other {les autres}}}} ReplicaSet à {down, number}.'
+    rollout-share: 'Le contrôleur de Deployment répartit les réplicas : {up, number} pour le modèle actuel, {down, number} pour les anciens.'
+    rollout-repeats: Et ainsi de suite.
+    rollout-limits: 'Limites : au moins {minAvailable, plural, one {# disponible} other {# disponibles}}, au plus {maxTotal, number}.'
+    rollout-complete: 'La mise à jour est terminée : {desired, plural, one {# pod exécute} other {# pods exécutent}} {image}.'
+    rollout-unfinished: 'La mise à jour est inachevée : {ready, plural, one {# ancien pod reste} other {# anciens pods restent}} Ready.'
+    rollout-paused: 'Le Deployment est en pause : rien n’est déployé.'
+    rollback: L’ancien ReplicaSet reste, vide, pour un retour arrière.
+    job-complete: Le Job {name} est terminé.
+    job-backoff: 'Le Job a dépassé son backoffLimit de {backoffLimit, number} : il est marqué Failed.'
+    result: 'Le {kind} {name} signale {reason}.'
+    create-pod: '{actor} crée {count, plural, one {le pod } other {}}{pods}.'
+    create: '{actor} crée {pods}.'
+    created: '{pods} {count, plural, one {est créé} other {sont créés}}.'
+    replace: '{actor} crée {pods} {count, plural, one {pour remplacer un pod} other {pour remplacer des pods}}.'
+    recreate: 'Une fois {count, plural, one {l’ancien pod disparu} other {les anciens pods disparus}}, {actor} recrée {pods}, sous le même nom.'
+    in-order: '{actor} {actions}.'
+    creates: crée {pods}
+    deletes: supprime {pods}
+    in-turns: '{actor} supprime et crée des pods tour à tour.'
+    unschedulable-short: '{pods} {count, plural, one {reste} other {restent}} Pending.'
+    refused-short: Le serveur d’API refuse de créer un pod de plus.
+    warning-short: '{object} signale {reason}.'
+    create-next: Alors seulement, {actor} crée {pods}.
+    retry: Après un délai de {delay}, {actor} crée {pods}.
+    no-node: '{count, plural, one {Il n’a} other {Ils n’ont}} pas encore de nœud.'
+    bind: Le scheduler affecte {bindings}.
+    binding: '{pods} à {node}'
+    bind-many: Le scheduler affecte {pods} à des nœuds.
+    unschedulable: '{pods} {count, plural, one {reste} other {restent}} Pending. {message}.'
+    ready: '{pods} {count, plural, one {est} other {sont}} Ready.'
+    more-ready: '{count, number} pods de plus sont Ready.'
+    unready: '{pods} {count, plural, one {tourne} other {tournent}} sans être Ready.'
+    probe-unready: '{pods} {count, plural, one {échoue à sa sonde readiness : il tourne} other {échouent à leur sonde readiness : ils tournent}} sans être Ready.'
+    initializing: '{pods} {count, plural, one {attend la fin de son conteneur} other {attendent la fin de leurs conteneurs}} d’init.'
+    cannot-start: 'Impossible de démarrer {pods} : {reason}.'
+    exit-code: '{count, plural, one {Le conteneur du pod {pods} s’arrête} other {Dans {pods}, les conteneurs s’arrêtent}} avec le code {code}.'
+    exit-reason: '{count, plural, one {Le conteneur du pod {pods} s’arrête} other {Dans {pods}, les conteneurs s’arrêtent}} : {reason}.'
+    restart: 'Le kubelet relance {count, plural, one {le conteneur} other {les conteneurs}} dans {pods} (redémarrage {restarts, number}).'
+    probe-restart: 'La sonde {probe} échoue dans {pods} : le kubelet relance le conteneur (redémarrage {restarts, number}).'
+    fail-code: '{pods} {count, plural, one {échoue} other {échouent}} avec le code de sortie {code}.'
+    fail-reason: '{pods} {count, plural, one {échoue} other {échouent}} : {reason}.'
+    complete: '{pods} {count, plural, one {se termine} other {se terminent}} avec succès.'
+    object-gone: 'L’objet {kind} {name} a disparu.'
+    orphan: '{actor} laisse {total, plural, one {son {kind}} other {ses # {kind}s}} en place, sans propriétaire.'
+    released: '{pods} {count, plural, one {n’a} other {n’ont}} plus de propriétaire.'
+    delete: '{actor} supprime {pods}.'
+    deleted: '{pods} {count, plural, one {est supprimé} other {sont supprimés}}.'
+    delete-cascade: '{actor} supprime le ReplicaSet, puis {pods}.'
+    delete-highest: '{actor} supprime {pods}, le pod au numéro le plus élevé.'
+    evict: '{actor} évince {pods}.'
+    stays: '{pods} {count, plural, one {reste, car il appartient} other {restent, car ils appartiennent}} à un DaemonSet.'
+    budget: Un budget de perturbation bloque l’éviction pour {pods}.
+    preempt: Le scheduler préempte {pods} pour faire place à un pod plus prioritaire.
+    toleration: '{delay} plus tard, la tolérance expire et {pods} {count, plural, one {est évincé} other {sont évincés}}.'
+    taint-evict: '{pods} {count, plural, one {est évincé} other {sont évincés}} à cause d’un taint NoExecute.'
+    gone: '{pods} {count, plural, one {a} other {ont}} disparu.'
+    warning: '{object} signale {reason} : {message}'
+    switch-component: 'Le {component, select, controllers {controller manager} scheduler {scheduler} other {serveur d’API}} {state, select, on {redémarre} other {s’arrête}}.'
+    node-off: '{node} s’éteint.'
+    node-on: '{node} redémarre.'
+    node-cut: '{node} est coupé du serveur d’API.'
+    node-healed: '{node} joint de nouveau le serveur d’API.'
+    still-ready: Le serveur d’API l’indique toujours Ready.
+    node-lost: '{delay} plus tard, le contrôleur de nœuds marque {node} NotReady : il ne donne plus signe de vie.'
+    node-not-ready: '{node} est NotReady.'
+    node-ready: '{node} est Ready.'
+    node-cordoned: '{actor} marque {node} comme non planifiable (cordon){except, select, daemonsets {, sauf pour les pods de DaemonSet} other {}}.'
+    node-uncordoned: '{actor} lève le cordon de {node}. Il redevient planifiable, mais les pods existants n’y migrent pas.'
+    node-tainted: '{actor} pose le taint {taints} sur {node}.'
+    node-untainted: '{actor} retire {taints} de {node}.'
+    node-deleted: '{actor} supprime {node}.'
+    endpoints-added: Le Service {service} ajoute {pods} à ses endpoints.
+    endpoints-removed: Le Service {service} n’envoie plus de visiteurs vers {pods}.
+    no-endpoints: 'Le Service {service} n’a aucun endpoint : tous les visiteurs reçoivent une erreur.'
+    errors: '{percent, number} % des visiteurs reçoivent une erreur.'
+    shares: 'Visiteurs : {shares}.'
+    share: '{percent, number} % vers {name}'
+    starting: '{pods} {count, plural, one {démarre} other {démarrent}}.'
+    placed: '{placements}.'
+    placement: '{pods} {count, plural, one {tourne} other {tournent}} sur {node}'
+    placed-many: '{pods} tournent sur {nodes, plural, one {# nœud} other {# nœuds}}.'
+    rollout-complete-short: 'La mise à jour est terminée.'
+    undo-short: '{actor} ramène le {kind} {name} à un modèle antérieur.'
+    node-joined: '{actor} ajoute {node} au cluster.'
 scenes:
   scheduler-decision:
     captions:
@@ -755,9 +881,6 @@ scene-controls:
   refused: Ce champ exécute une écriture kubectl. Pour les autres commandes, ouvrez le Terminal.
 scene-block:
   text: '{text}'
-  pods: '{count, number} pods'
-  seconds: '{count, number} s'
-  minutes: '{count, number} min'
   percent: '{percent, number} %'
   elapsed: après {duration}
   pending: sans nœud
@@ -766,14 +889,6 @@ scene-block:
   exit-code: code de sortie {code}
   node: '{node} : {state, select, notready {NotReady} off {éteint} cut {isolé} cordoned {cordon} tainted {taint} other {supprimé}}'
   simplified: 'Simplifié : les visiteurs suivent aussitôt les endpoints du Service. kube-proxy met jusqu’à une seconde : sans hook preStop, des requêtes échouent à l’arrêt d’un pod.'
-  label: >-
-    {id, select, deploymentcontroller {contrôleur de Deployment} replicasetcontroller {contrôleur de ReplicaSet}
-    statefulsetcontroller {contrôleur de StatefulSet} daemonsetcontroller {contrôleur de DaemonSet} jobcontroller {contrôleur de Job}
-    cronjobcontroller {contrôleur de CronJob} endpointslicecontroller {contrôleur d’EndpointSlice} nodecontroller {contrôleur de nœuds}
-    taintevictioncontroller {contrôleur d’éviction} namespacecontroller {contrôleur de namespace}
-    garbagecollector {garbage collector} podgarbagecollector {garbage collector de pods} ttlafterfinishedcontroller {contrôleur de TTL}
-    horizontalpodautoscaler {contrôleur de HPA} kubescheduler {scheduler} other {{name}}}
-  subject: '{id, select, kubectl {kubectl} other {le {name}}}'
   card:
     ready: '{ready, number}/{desired, number} Ready'
     template: 'modèle : {image}'
@@ -801,113 +916,6 @@ scene-block:
     restarts: '{pod} : {count, plural, one {# redémarrage} other {# redémarrages}}'
     terminating: en cours d’arrêt
     down: éteint avec son nœud
-  say:
-    cluster: 'Le cluster a {nodes, plural, one {# nœud} other {# nœuds}} et {total, plural, =0 {aucun pod} one {# pod} other {# pods}}.'
-    tally: 'Le {kind} {name} {desired, plural, =0 {n’a aucun réplica} other {a {ready, plural, one {# pod} other {# pods}} Ready sur {desired, number}}}.'
-    dots: Chaque point est un visiteur.
-    exec: kubectl exécute {program} dans {target}.
-    fails: La commande échoue.
-    then-fails: Puis la commande échoue.
-    create-object: '{actor} crée l’objet {kind} {name}.'
-    update-object: '{actor} modifie l’objet {kind} {name}.'
-    delete-object: '{actor} supprime l’objet {kind} {name}.'
-    label-object: '{actor} modifie les labels {kind, select, Node {de} Pod {du pod} other {de l’objet {kind}}} {name}.'
-    selector-object: '{actor} modifie le sélecteur du {kind} {name}.'
-    undo: '{actor} ramène le {kind} {name} à un modèle antérieur, avec {image}.'
-    refused: 'Le serveur d’API refuse de créer un pod de plus : {message}.'
-    exit-again-code: '{count, plural, one {Il s’arrête} other {Ils s’arrêtent}} de nouveau avec le code {code}.'
-    exit-again-reason: '{count, plural, one {Il s’arrête} other {Ils s’arrêtent}} de nouveau : {reason}.'
-    create-workload: '{actor} crée le {kind} {name}, qui demande {desired, plural, one {# pod} other {# pods}}.'
-    create-cronjob: '{actor} crée le CronJob {name}, planifié par {schedule}.'
-    create-job: '{actor} crée un {kind}.'
-    scale: '{actor} fait passer le {kind} {name} de {from, number} à {desired, plural, one {# réplica} other {# réplicas}}.'
-    template: '{actor} modifie le modèle de pod du {kind} {name}.'
-    image: '{actor} fait passer le modèle de pod du {kind} {name} à {image}.'
-    pause: '{actor} met en pause le {kind} {name} : changer son modèle ne déploie plus rien.'
-    resume: '{actor} relance le {kind} {name}.'
-    create-replicaset: Le contrôleur de Deployment crée un ReplicaSet.
-    scale-replicaset: Le contrôleur de Deployment règle le ReplicaSet à {desired, number}.
-    delete-replicaset: '{actor} supprime un ReplicaSet.'
-    rollout-both: 'Le contrôleur de Deployment porte le {target, select, new {nouveau ReplicaSet} other {ReplicaSet restauré}} à {up, number} et réduit {target, select, new {{sets, plural, one {l’ancien} other {les anciens}}} other {{sets, plural, one {l’autre} other {les autres}}}} à {down, number}.'
-    rollout-up: 'Le contrôleur de Deployment porte le {target, select, new {nouveau ReplicaSet} other {ReplicaSet restauré}} à {up, number}.'
-    rollout-down: 'Le contrôleur de Deployment réduit {target, select, new {{sets, plural, one {l’ancien} other {les anciens}}} other {{sets, plural, one {l’autre} other {les autres}}}} ReplicaSet à {down, number}.'
-    rollout-share: 'Le contrôleur de Deployment répartit les réplicas : {up, number} pour le modèle actuel, {down, number} pour les anciens.'
-    rollout-repeats: Et ainsi de suite.
-    rollout-limits: 'Limites : au moins {minAvailable, plural, one {# disponible} other {# disponibles}}, au plus {maxTotal, number}.'
-    rollout-complete: 'La mise à jour est terminée : {desired, plural, one {# pod exécute} other {# pods exécutent}} {image}.'
-    rollout-unfinished: 'La mise à jour est inachevée : {ready, plural, one {# ancien pod reste} other {# anciens pods restent}} Ready.'
-    rollout-paused: 'Le Deployment est en pause : rien n’est déployé.'
-    rollback: L’ancien ReplicaSet reste, vide, pour un retour arrière.
-    job-complete: Le Job {name} est terminé.
-    job-backoff: 'Le Job a dépassé son backoffLimit de {backoffLimit, number} : il est marqué Failed.'
-    result: 'Le {kind} {name} signale {reason}.'
-    create-pod: '{actor} crée {count, plural, one {le pod } other {}}{pods}.'
-    create: '{actor} crée {pods}.'
-    created: '{pods} {count, plural, one {est créé} other {sont créés}}.'
-    replace: '{actor} crée {pods} {count, plural, one {pour remplacer un pod} other {pour remplacer des pods}}.'
-    recreate: 'Une fois {count, plural, one {l’ancien pod disparu} other {les anciens pods disparus}}, {actor} recrée {pods}, sous le même nom.'
-    in-order: '{actor} {actions}.'
-    creates: crée {pods}
-    deletes: supprime {pods}
-    in-turns: '{actor} supprime et crée des pods tour à tour.'
-    unschedulable-short: '{pods} {count, plural, one {reste} other {restent}} Pending.'
-    refused-short: Le serveur d’API refuse de créer un pod de plus.
-    warning-short: '{object} signale {reason}.'
-    create-next: Alors seulement, {actor} crée {pods}.
-    retry: Après un délai de {delay}, {actor} crée {pods}.
-    no-node: '{count, plural, one {Il n’a} other {Ils n’ont}} pas encore de nœud.'
-    bind: Le scheduler affecte {bindings}.
-    binding: '{pods} à {node}'
-    bind-many: Le scheduler affecte {pods} à des nœuds.
-    unschedulable: '{pods} {count, plural, one {reste} other {restent}} Pending. {message}.'
-    ready: '{pods} {count, plural, one {est} other {sont}} Ready.'
-    more-ready: '{count, number} pods de plus sont Ready.'
-    unready: '{pods} {count, plural, one {tourne} other {tournent}} sans être Ready.'
-    probe-unready: '{pods} {count, plural, one {échoue à sa sonde readiness : il tourne} other {échouent à leur sonde readiness : ils tournent}} sans être Ready.'
-    initializing: '{pods} {count, plural, one {attend la fin de son conteneur} other {attendent la fin de leurs conteneurs}} d’init.'
-    cannot-start: 'Impossible de démarrer {pods} : {reason}.'
-    exit-code: '{count, plural, one {Le conteneur du pod {pods} s’arrête} other {Dans {pods}, les conteneurs s’arrêtent}} avec le code {code}.'
-    exit-reason: '{count, plural, one {Le conteneur du pod {pods} s’arrête} other {Dans {pods}, les conteneurs s’arrêtent}} : {reason}.'
-    restart: 'Le kubelet relance {count, plural, one {le conteneur} other {les conteneurs}} dans {pods} (redémarrage {restarts, number}).'
-    probe-restart: 'La sonde {probe} échoue dans {pods} : le kubelet relance le conteneur (redémarrage {restarts, number}).'
-    fail-code: '{pods} {count, plural, one {échoue} other {échouent}} avec le code de sortie {code}.'
-    fail-reason: '{pods} {count, plural, one {échoue} other {échouent}} : {reason}.'
-    complete: '{pods} {count, plural, one {se termine} other {se terminent}} avec succès.'
-    object-gone: 'L’objet {kind} {name} a disparu.'
-    orphan: '{actor} laisse {total, plural, one {son {kind}} other {ses # {kind}s}} en place, sans propriétaire.'
-    released: '{pods} {count, plural, one {n’a} other {n’ont}} plus de propriétaire.'
-    delete: '{actor} supprime {pods}.'
-    deleted: '{pods} {count, plural, one {est supprimé} other {sont supprimés}}.'
-    delete-cascade: '{actor} supprime le ReplicaSet, puis {pods}.'
-    delete-highest: '{actor} supprime {pods}, le pod au numéro le plus élevé.'
-    evict: '{actor} évince {pods}.'
-    stays: '{pods} {count, plural, one {reste, car il appartient} other {restent, car ils appartiennent}} à un DaemonSet.'
-    budget: Un budget de perturbation bloque l’éviction pour {pods}.
-    preempt: Le scheduler préempte {pods} pour faire place à un pod plus prioritaire.
-    toleration: '{delay} plus tard, la tolérance expire et {pods} {count, plural, one {est évincé} other {sont évincés}}.'
-    taint-evict: '{pods} {count, plural, one {est évincé} other {sont évincés}} à cause d’un taint NoExecute.'
-    gone: '{pods} {count, plural, one {a} other {ont}} disparu.'
-    warning: '{object} signale {reason} : {message}'
-    switch-component: 'Le {component, select, controllers {controller manager} scheduler {scheduler} other {serveur d’API}} {state, select, on {redémarre} other {s’arrête}}.'
-    node-off: '{node} s’éteint.'
-    node-on: '{node} redémarre.'
-    node-cut: '{node} est coupé du serveur d’API.'
-    node-healed: '{node} joint de nouveau le serveur d’API.'
-    still-ready: Le serveur d’API l’indique toujours Ready.
-    node-lost: '{delay} plus tard, le contrôleur de nœuds marque {node} NotReady : il ne donne plus signe de vie.'
-    node-not-ready: '{node} est NotReady.'
-    node-ready: '{node} est Ready.'
-    node-cordoned: '{actor} marque {node} comme non planifiable (cordon).'
-    node-uncordoned: '{actor} lève le cordon de {node}. Il redevient planifiable, mais les pods existants n’y migrent pas.'
-    node-tainted: '{actor} pose le taint {taints} sur {node}.'
-    node-untainted: '{actor} retire {taints} de {node}.'
-    node-deleted: '{actor} supprime {node}.'
-    endpoints-added: Le Service {service} ajoute {pods} à ses endpoints.
-    endpoints-removed: Le Service {service} n’envoie plus de visiteurs vers {pods}.
-    no-endpoints: 'Le Service {service} n’a aucun endpoint : tous les visiteurs reçoivent une erreur.'
-    errors: '{percent, number} % des visiteurs reçoivent une erreur.'
-    shares: 'Visiteurs : {shares}.'
-    share: '{percent, number} % vers {name}'
 reading:
   title: '{title} : l’article'
   contents: Sommaire

@@ -1,6 +1,6 @@
 /** Turns the difference between two clicks into statements: cause, decision and result. */
 import type { ClusterState } from '../record/cluster-state.ts'
-import type { ApiWrite } from '../record/recording.ts'
+import type { ApiWrite, CommandRecord } from '../record/recording.ts'
 import type { ClickContext, Statement } from './statement.ts'
 import { resourceTypes } from '#cluster/apiserver'
 import { countReadyPods, getErrorRate, getRootId } from '../record/cluster-state.ts'
@@ -17,7 +17,16 @@ import {
 } from './describe-workloads.ts'
 import { createStatement, describeAll, findPodChanges, getLabels } from './statement.ts'
 
-function describeNodes({ before, after, changes }: ClickContext): Statement[] {
+const RE_EXEC = /^(?:kubectl|k) exec (?:-\w+ )*(?:pods?\/)?([\w.-]+) (?:[^|;&]* )?-- (\S+)/
+
+/** The pods of a DaemonSet tolerate a cordon. A drain has its own statement about them. */
+function findCordonException({ states, requests }: CommandRecord): string {
+  const hasDaemonSet = Object.values(states[0].workloads).some(({ kind }) => kind === 'DaemonSet')
+  const isDrain = requests.some(({ resource }) => resource === 'pods/eviction')
+  return hasDaemonSet && !isDrain ? 'daemonsets' : 'none'
+}
+
+function describeNodes({ before, after, changes, record }: ClickContext): Statement[] {
   return changes.flatMap(({ type, id: node, write }): Statement[] => {
     const [old, now] = [before.nodes[node], after.nodes[node]]
     const actor = write?.by
@@ -37,6 +46,8 @@ function describeNodes({ before, after, changes }: ClickContext): Statement[] {
         : [createStatement(0, 'node-not-ready', { node })]
     }
     if (!actor) return []
+    if (type === 'node-cordoned')
+      return [createStatement(0, type, { actor, node, except: findCordonException(record) })]
     if (type === 'node-tainted')
       return [createStatement(0, type, { actor, node, taints: findNew(now?.taints, old?.taints) })]
     if (type === 'node-untainted')
@@ -137,7 +148,7 @@ function describeVisitors(context: ClickContext, isRollout: boolean): Statement[
   return statements
 }
 
-export function describeClick(context: ClickContext): Statement[] {
+function describeChanges(context: ClickContext): Statement[] {
   const { changes, record, after, isLast } = context
   const isRound = isRolloutRound(context)
   const isRollout = record.facts.some(
@@ -169,6 +180,16 @@ export function describeClick(context: ClickContext): Statement[] {
   ]
 }
 
+export function describeClick(context: ClickContext): Statement[] {
+  const { record, isFirst } = context
+  const statements = describeChanges(context)
+  if (!isFirst) return statements
+  if (record.isError) return [...statements, createStatement(0, statements.length > 0 ? 'then-fails' : 'fails')]
+
+  const [, pod, program] = RE_EXEC.exec(record.shown.line) ?? []
+  return program ? [createStatement(0, 'exec', { program, pod }), ...statements] : statements
+}
+
 /** Describes the cluster as it is, where there is no change to describe. */
 export function describeState(state: ClusterState): Statement[] {
   const tallies = Object.entries(state.workloads)
@@ -183,23 +204,4 @@ export function describeState(state: ClusterState): Statement[] {
 /** Describes the cluster before the first command. */
 export function describeStart(state: ClusterState): Statement[] {
   return [...describeState(state), ...(state.endpoints ? [createStatement(1, 'dots')] : [])]
-}
-
-/** Changes in order of importance. The first that a click contains decides who is shown to act. */
-const RE_DECISIONS = [
-  /^node-(?:lost|.*cordoned|.*tainted)/,
-  /^workload-(?!finished)/,
-  /terminating|created|finished/,
-  /bound|unschedulable/,
-  /./,
-]
-
-/** Returns the component that made the click's main decision, by its name in the trace. */
-export function findActor({ changes }: ClickContext): string | undefined {
-  const known = changes.filter(({ write }) => write)
-  const decision = RE_DECISIONS.map(pattern => known.find(({ type }) => pattern.test(type))).find(Boolean)
-  return (
-    decision?.write?.by ??
-    (changes.some(({ type }) => type.startsWith('endpoint-')) ? 'endpoint-slice-controller' : undefined)
-  )
 }

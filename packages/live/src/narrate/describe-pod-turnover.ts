@@ -33,9 +33,8 @@ export function describePodTurnover(context: ClickContext): Statement[] {
 }
 
 /** Refused evictions change nothing, so only the output of `kubectl drain` reports them. */
-export function describeBlockedEvictions({ before, after, record, getLabel }: ClickContext): Statement[] {
-  const isFirstClick = before === record.states[0]
-  if (!isFirstClick) return []
+export function describeBlockedEvictions({ after, record, isFirst, getLabel }: ClickContext): Statement[] {
+  if (!isFirst) return []
 
   const refusals = record.output.split('\n').filter(line => line.includes('disruption budget'))
   const isRefused = ({ name }: PodState) => refusals.some(line => line.includes(`"${name}"`))

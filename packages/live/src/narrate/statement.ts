@@ -1,10 +1,16 @@
+import type { Phrase, Text } from '#scenes/frames'
 import type { ClusterState, PodState } from '../record/cluster-state.ts'
 import type { ChangeType } from '../record/diff-states.ts'
-import type { Topic } from '../scene-block/group-clicks.ts'
 import type { ApiWrite, CommandRecord } from '../record/recording.ts'
 
-/** A sentence of a caption, in no particular language: a message under `scene-block.say` and its parameters. */
+/** What earlier commands of the scene have explained. */
+export type Topic = 'scheduler' | 'rollout' | 'limits' | 'rollback'
+
+export type StatementParam = string | number | Phrase | readonly (Text | Statement)[]
+
+/** A sentence of a caption, in no particular language. */
 export interface Statement {
+  /** A message under `scene.say`. With a dot, it is a key as in any other phrase. */
   key: string
   params: {
     /** The component that acts, by its name in the trace. */
@@ -13,7 +19,7 @@ export interface Statement {
     pods?: readonly string[]
     /** In ms. */
     delay?: number
-    [name: string]: string | number | readonly string[] | readonly Statement[] | undefined
+    [name: string]: StatementParam | undefined
   }
   /** 0 is essential. If a caption is too long, the highest numbers go first. */
   priority: number
@@ -21,25 +27,6 @@ export interface Statement {
 
 export function createStatement(priority: number, key: string, params: Statement['params'] = {}): Statement {
   return { key, params, priority }
-}
-
-/** Who acts in the messages that have no `actor` parameter. */
-const IMPLIED_ACTORS: readonly [key: RegExp, actor: string][] = [
-  [/^(?:(?:create|scale)-replicaset|rollout-(?:both|up|down|share))$/, 'deployment-controller'],
-  [/^(?:bind|preempt|unschedulable)/, 'kube-scheduler'],
-  [/^(?:toleration|taint-evict)$/, 'taint-eviction-controller'],
-  [/^node-lost$/, 'node-controller'],
-  [/^job-/, 'job-controller'],
-  [/restart$/, 'kubelet'],
-  [/^exec$/, 'kubectl'],
-]
-
-/** Returns the click's main actor, unless its caption speaks only of others. */
-export function selectActor(statements: readonly Statement[], mainActor?: string): string | undefined {
-  const actors = statements.flatMap(
-    ({ key, params }) => params.actor ?? IMPLIED_ACTORS.find(([pattern]) => pattern.test(key))?.[1] ?? [],
-  )
-  return actors.find(actor => actor === mainActor) ?? actors[0] ?? mainActor
 }
 
 /** A difference between the previous click and this one. */
@@ -62,6 +49,7 @@ export interface ClickContext {
   changes: readonly ClickChange[]
   record: CommandRecord
   isMerged: boolean
+  isFirst: boolean
   isLast: boolean
   service?: string
   explained: Set<Topic>

@@ -4,8 +4,8 @@ import type { ChartCard, ChartNode, ChartPod, PodAppearance, WorkloadChart, Writ
 import type { ClusterState, PodState, PodStatus } from '../record/cluster-state.ts'
 import type { PlayedBlock, SceneStep } from './play-scene-block.ts'
 import type { PodGroups } from './pod-groups.ts'
+import { describeDuration, labelActor } from '../narrate/to-caption.ts'
 import { countReadyPods, findReplicaSets, getErrorRate } from '../record/cluster-state.ts'
-import { formatActor, formatDuration } from '../narrate/format-caption.ts'
 import { formatOutput } from '../record/format-output.ts'
 import { findPodGroups } from './pod-groups.ts'
 import { hasLetter, mapLetters } from './pod-labels.ts'
@@ -244,7 +244,7 @@ function createStrip(step: number, { played, t, translate }: ChartContext): Work
     })),
     stops: times.slice(0, step + 1).map(toFraction),
     label: t('strip.time'),
-    ...(duration >= 1_500 && { errors: t('strip.errors', { duration: formatDuration(duration, translate) }) }),
+    ...(duration >= 1_500 && { errors: t('strip.errors', { duration: translate(describeDuration(duration)) }) }),
   }
 }
 
@@ -318,12 +318,12 @@ export function createCharts(played: PlayedBlock, commands: readonly string[], t
         isNew: command.click === 1,
         elapsed:
           command.elapsed > MIN_ELAPSED_MS
-            ? t('elapsed', { duration: formatDuration(command.elapsed, translate) })
+            ? t('elapsed', { duration: translate(describeDuration(command.elapsed)) })
             : undefined,
         output: output ? formatOutput(output, mapLetters(played.labels)).lines : [],
         isError: output?.isError ?? false,
       },
-      actor: actor ? { name: formatActor(actor, 'label', translate), program: getProgram(actor) } : undefined,
+      actor: actor ? { name: translate(labelActor(actor)), program: getProgram(actor) } : undefined,
       labels: { apiServer: translate({ key: 'scene.board.name' }), pending: t('pending') },
       cards: [...cards, ...podCards],
       nodes: createNodes(state, context),

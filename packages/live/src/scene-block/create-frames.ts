@@ -1,17 +1,18 @@
 /** Gives a simulated block its captions and charts in one language. */
+import type { Translate } from '#client/translate'
 import type { Illustration, SceneScript } from '#compiler'
 import type { SceneFrame } from '#scenes/frames'
 import type { PlayedBlock, SceneStep } from './play-scene-block.ts'
 import { readMessages } from '#client/catalogs'
 import { resolveLanguage } from '#client/messages'
-import { createTranslator } from '#client/translate'
+import { createTranslator, fitsCaption, fitSentences } from '#client/translate'
 import { fitsCommand } from '#scenes/charts'
-import { createCharts } from './create-charts.ts'
-import { fitsCaption, fitStatements, formatCaption } from '../narrate/format-caption.ts'
+import { selectActor } from '../narrate/find-actor.ts'
+import { toCaption } from '../narrate/to-caption.ts'
 import { formatOutput, MAX_OUTPUT_LINES } from '../record/format-output.ts'
 import { formatCommand } from '../record/public-view.ts'
+import { createCharts } from './create-charts.ts'
 import { mapLetters } from './pod-labels.ts'
-import { selectActor } from '../narrate/statement.ts'
 
 /** `line` counts from the block's opening fence. */
 type BlockDiagnostic = NonNullable<Illustration['diagnostics']>[number]
@@ -101,15 +102,27 @@ function findProblems({ steps, labels, unmodelled }: PlayedBlock, script: SceneS
   return diagnostics
 }
 
+/** The actor depends on the statements that fit. */
+function generateCaption({ statements, actor }: SceneStep, translate: Translate): { caption: string; actor?: string } {
+  const caption = toCaption(statements)
+  const fitted = fitSentences(caption.sentences, translate)
+
+  // A shortened sentence still has its last version.
+  const isKept = (index: number) =>
+    fitted.some(({ versions }) => versions.at(-1) === caption.sentences[index]!.versions.at(-1))
+  const kept = statements.filter((_, index) => isKept(index))
+
+  return { caption: translate({ ...caption, sentences: fitted }), actor: selectActor(kept, actor) }
+}
+
 export function createFrames(played: PlayedBlock, script: SceneScript, languageTag: string): BlockFrames {
   const language = resolveLanguage(languageTag)
   const translate = createTranslator(language, readMessages(language))
 
   const steps = played.steps.map(step => {
-    const statements = fitStatements(step.statements, language, translate)
-    const generated = formatCaption(statements, language, translate)
-    const caption = findAuthorCaption(step, script)?.text ?? generated
-    return { ...step, caption, actor: caption === generated ? selectActor(statements, step.actor) : step.actor }
+    const generated = generateCaption(step, translate)
+    const caption = findAuthorCaption(step, script)?.text ?? generated.caption
+    return caption === generated.caption ? { ...step, ...generated } : { ...step, caption }
   })
   const captions = steps.map(({ caption }) => caption)
   const charts = createCharts({ ...played, steps }, script.commands.map(formatCommand), translate)

@@ -1,4 +1,5 @@
 /** Decides which states of a recorded command become clicks. */
+import type { Topic } from '../narrate/statement.ts'
 import type { ClusterState } from '../record/cluster-state.ts'
 import type { ChangeType } from '../record/diff-states.ts'
 import type { CommandRecord, Fact } from '../record/recording.ts'
@@ -11,9 +12,6 @@ export interface Click {
   /** The end of pods that stop long after everything else. */
   isLateEnd: boolean
 }
-
-/** What earlier commands of the scene have explained. */
-export type Topic = 'scheduler' | 'rollout' | 'limits' | 'rollback'
 
 const MAX_CLICKS = 6
 const MAX_REPEATED_ROLLOUT_CLICKS = 4

@@ -2,32 +2,30 @@
 import type { CoreEvent } from '#cluster/objects'
 import type { SceneCommand, SceneScript } from '#compiler'
 import type { ClusterAction } from '../action-history.ts'
+import type { ClickContext, Statement, Topic } from '../narrate/statement.ts'
+import type { ClusterState } from '../record/cluster-state.ts'
 import type { PodNames } from '../record/pod-names.ts'
 import type { Recorder } from '../record/recorder.ts'
-import type { ClusterState } from '../record/cluster-state.ts'
+import type { CommandRecord, ShownOutput } from '../record/recording.ts'
 import type { ExecutedCommand, UnmodelledFeature } from './find-unmodelled.ts'
-import type { Topic } from './group-clicks.ts'
 import type { PodLabel } from './pod-labels.ts'
-import type { CommandRecord } from '../record/recording.ts'
-import type { ClickContext, Statement } from '../narrate/statement.ts'
 import { resourceTypes } from '#cluster/apiserver'
 import { list } from '#cluster/simulation'
 import { SceneBlockError } from '#compiler'
 import { MAX_CLICKS } from '#scenes/slide'
+import { createContext } from '../narrate/create-context.ts'
+import { describeClick, describeStart, describeState } from '../narrate/describe-click.ts'
+import { findActor } from '../narrate/find-actor.ts'
+import { quoteCommand } from '../record/check-result.ts'
 import { getErrorRate } from '../record/cluster-state.ts'
-import { describeClick, describeStart, describeState, findActor } from '../narrate/describe-click.ts'
-import { diffStates } from '../record/diff-states.ts'
+import { readClusterState, WORKLOAD_RESOURCES } from '../record/read-cluster-state.ts'
+import { createRecorder, endSetup, recordCommand } from '../record/recorder.ts'
+import { CommandError } from '../record/recording.ts'
+import { startRecordedCluster } from '../record/start-cluster.ts'
 import { explainUnreadFile } from './embed-files.ts'
 import { findUnmodelledFeatures, listObjects } from './find-unmodelled.ts'
 import { groupClicks } from './group-clicks.ts'
 import { assignPodLabels } from './pod-labels.ts'
-import { readClusterState, WORKLOAD_RESOURCES } from '../record/read-cluster-state.ts'
-import { quoteCommand } from '../record/check-result.ts'
-import { getErrorText, RE_NOT_MODELLED_WARNING } from '../record/public-view.ts'
-import { createRecorder, endSetup, recordCommand } from '../record/recorder.ts'
-import { CommandError } from '../record/recording.ts'
-import { startRecordedCluster } from '../record/start-cluster.ts'
-import { createStatement } from '../narrate/statement.ts'
 
 /** The start of a scene, or one click. */
 export interface SceneStep {
@@ -40,11 +38,7 @@ export interface SceneStep {
   /** The workloads and pods that the click changes. */
   changed: string[]
   /** What the command printed, if the picture can't show it. */
-  output?: {
-    text: string
-    isError: boolean
-    /** Only the warnings of a command whose effect is in the picture. */
-    isWarning?: boolean
+  output?: ShownOutput & {
     /** The names of the objects that the latest change affected. */
     changed?: string[]
   }
@@ -68,7 +62,6 @@ export interface PlayedBlock {
 
 const MAX_PODS_PER_NODE = 6
 const MAX_WORKLOADS = 3
-const RE_NOTABLE_WARNING = /^Warning: (?!resource \S+ (?:is missing|was previously)|ignoring DaemonSet|deleting Pods)/
 
 /** @throws {SceneBlockError} if the state doesn't fit on a slide */
 function checkSize({ pods, nodes, workloads }: ClusterState, line: number): void {
@@ -132,67 +125,42 @@ function getEventTime({ before, after, changes, record }: ClickContext, statemen
   return Math.max(before.time, ...[...described, ...writes].map(({ time }) => time))
 }
 
+function createStep(context: ClickContext, scene: SceneContext): SceneStep & { eventTime: number } {
+  const { after, changes, record, isFirst } = context
+  const { output } = record.shown
+  const statements = describeClick(context)
+  const service = scene.service ?? scene.lastService
+  const isByUser = isFirst && (record.writes.length > 0 || statements[0]?.key === 'exec')
+
+  return {
+    state: after,
+    eventTime: getEventTime(context, statements),
+    statements,
+    actor: isByUser ? 'kubectl' : findActor(context),
+    service,
+    changed: changes.filter(({ type }) => /^(?:workload|pod)-/.test(type)).map(({ id }) => id),
+    output: isFirst && output ? { ...output, changed: scene.changed } : undefined,
+    written: output && !output.isWarning ? undefined : listUnpicturedWrites(record, service),
+  }
+}
+
 function createSteps(command: SceneCommand, index: number, record: CommandRecord, scene: SceneContext): SceneStep[] {
-  const { states, facts, hasActed, output, isError } = record
-  const [start] = states
-  const getLabel = (id: string) => scene.labels.get(id)?.label ?? ''
-  const clicks = groupClicks(record, scene.explained, scene.showsLateEnds)
+  const { service, explained, labels } = scene
+  const [start] = record.states
+  const getLabel = (id: string) => labels.get(id)?.label ?? ''
+  const clicks = groupClicks(record, explained, scene.showsLateEnds)
   const hasLateEnd = clicks.some(({ isLateEnd }) => isLateEnd)
-  const steps = clicks.map(({ state: after, isMerged }, click): SceneStep & { eventTime: number } => {
-    assignPodLabels(after, scene.labels, scene.names)
+
+  const steps = clicks.map(({ state: after, isMerged }, click) => {
+    assignPodLabels(after, labels, scene.names)
+
     const before = clicks[click - 1]?.state ?? start
-    const changes = diffStates(before, after).flatMap(change => {
-      const fact = facts.findLast(
-        ({ type, id, time }) => type === change.type && id === change.id && time <= after.time,
-      )
-      // A finalizer can keep a workload beyond the click that deleted it.
-      const isFinalized = change.type === 'workload-deleted' && (fact?.write?.time ?? Infinity) <= before.time
-      return fact?.isRepeat && command.seconds === undefined
-        ? []
-        : [{ ...change, write: isFinalized ? undefined : fact?.write, time: fact?.time ?? after.time }]
-    })
-    const context = {
-      ...scene,
-      before,
-      after,
-      changes,
-      record,
-      isMerged,
-      isLast: click === clicks.length - 1,
-      getLabel,
-    }
-    const statements = describeClick(context)
-    return {
-      state: after,
-      eventTime: getEventTime(context, statements),
-      statements,
-      actor: click === 0 && record.writes.length > 0 ? 'kubectl' : findActor(context),
-      service: scene.service ?? scene.lastService,
-      changed: changes.filter(({ type }) => /^(?:workload|pod)-/.test(type)).map(({ id }) => id),
-    }
+    const position = { isFirst: click === 0, isLast: click === clicks.length - 1, isMerged }
+    return createStep(createContext({ record, before, after, getLabel, service, explained, ...position }), scene)
   })
 
-  const [first] = steps
-  const text = (isError ? getErrorText(output) : output)
-    .split('\n')
-    .filter(line => !RE_NOT_MODELLED_WARNING.test(line))
-    .join('\n')
-    .trimEnd()
-  const [, pod, program] =
-    /^(?:kubectl|k) exec (?:-\w+ )*(?:pods?\/)?([\w.-]+) (?:[^|;&]* )?-- (\S+)/.exec(command.text) ?? []
-  if (first && program && !isError) {
-    first.statements.unshift(createStatement(0, 'exec', { program, target: pod }))
-    first.actor = 'kubectl'
-  }
-  const isWait = /^(?:kubectl |k )?(?:rollout status|wait)\b/.test(command.text)
-  const isExplained = hasActed && !program && facts.some(({ write }) => write?.by === 'kubectl')
-  if (first && text && (isError || !isExplained)) first.output = { text, isError, changed: scene.changed }
-  if (!first?.output) steps.forEach(step => (step.written = listUnpicturedWrites(record, step.service)))
-  const warnings = text.split('\n').filter(line => RE_NOTABLE_WARNING.test(line))
-  if (first && warnings.length > 0) first.output ??= { text: warnings.join('\n'), isError: false, isWarning: true }
-  if (isError) first?.statements.push(createStatement(0, first.statements.length > 0 ? 'then-fails' : 'fails'))
-  const isIdle = !hasActed && !program && !isError && !command.captions && first?.statements.length === 0
-  if (isIdle && (isWait || !text)) steps.shift()
+  const isSkipped = record.shown.isIdle && !command.captions && steps[0]?.statements.length === 0
+  if (isSkipped) steps.shift()
 
   return steps.map(({ eventTime, ...step }, click) => ({
     ...step,

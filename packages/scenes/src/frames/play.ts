@@ -7,8 +7,8 @@ import { findPrebuiltScene } from './prebuilt-scene.ts'
 import { omitSinglePart } from './scene-sequences.ts'
 import { SceneInputError } from './scene.ts'
 
-/** Prefix of the message keys that all scenes share. */
-const SHARED_KEY_PREFIX = 'scene.'
+/** A key that all scenes share, or that already names its scene. */
+const RE_FULL_KEY = /^scenes?\./
 
 const frameCache = new WeakMap<object, Map<string, readonly SceneFrame[]>>()
 
@@ -114,11 +114,12 @@ function cloneAsJson<T>(value: T): T {
 function prefixKeys<T>(value: T, scene: string): T {
   if (Array.isArray(value)) return value.map(item => prefixKeys(item, scene)) as T
   if (typeof value !== 'object' || value === null) return value
-  const { key, params, messages } = value as Partial<Phrase>
+  const { key, params, sentences, messages } = value as Partial<Phrase>
   if (typeof key === 'string') {
     return {
-      key: key.startsWith(SHARED_KEY_PREFIX) ? key : `scenes.${scene}.${key}`,
+      key: RE_FULL_KEY.test(key) ? key : `scenes.${scene}.${key}`,
       ...(params && { params: prefixKeysInValues(params, scene) }),
+      sentences: prefixKeys(sentences, scene),
       messages,
     } as T
   }

@@ -2,7 +2,7 @@
 import type { StepDrawing } from '#scenes/shapes'
 import { describe, expect, it } from 'vitest'
 import { readMessages } from '#client/catalogs'
-import { fitsCaption } from '#live/load-block'
+import { fitsCaption } from '#client/translate'
 import { VIEW_SIZE } from '#scenes/size'
 import { getMaxSteps } from '#scenes/slide'
 import { listTextBounds } from '../../../../scenes/test/measure-marks.ts'

@@ -1,0 +1,2 @@
+/** Estimates the width of a scene's text. Browsers load it too. */
+export { measureText } from './src/measure-text.ts'

@@ -10,6 +10,7 @@ import { readProps } from '../../packages/cli/src/deck/tags/read-props.ts'
 import { createProject } from '../../packages/cli/test/run-podium.ts'
 import { sampleCases } from '../../packages/compiler/test/sweep.ts'
 import { listTagProps } from '../../packages/components/src/scene-tags.ts'
+import { REDRAWS_IN_PLACE } from '../../packages/kubernetes/src/migrations/redrawn-pictures.ts'
 import { loadScene, loadSceneSequence } from '../../packages/kubernetes/src/scene-files/presenter-cues.ts'
 import { findSceneRequests } from '../../packages/kubernetes/src/vite/scene-imports.ts'
 import { simulateStory } from '../../packages/kubernetes/src/vite/simulate-scene.ts'
@@ -42,6 +43,15 @@ const sceneTagsByRelease = readFixtures('0.*/scene-tags.yaml').map((text): { tag
 /** The built-in scenes had the same steps up to 0.12.0. */
 const sceneSteps: Record<string, string> = JSON.parse(readText(FIXTURES, 'scene-steps.json'))['8beba6ae']
 
+/**
+ * The scenes whose steps were changed on purpose, and their steps now. A user's captions for them need rewriting, so
+ * each has an upgrade step in the changelog.
+ */
+const REDRAWN_STEPS: Record<string, string> = {
+  // 0.15.0 shows `notified` within `ready`, and drops `counted`.
+  'deployment-life': 'wish replicaset pods bound ready done',
+}
+
 /** Without a user's captions, the talk's watch opens with other topics. */
 const replaceWatchOpening = (steps: string) => steps.replace(/^created cached /, 'polling opened ')
 
@@ -59,6 +69,17 @@ function listTags(component: string): Record<string, any>[] {
     .map(line => [...line.matchAll(/ (\w+)="([^"]*)"| :(\w+)='([^']*)'/g)])
     .map(matches => matches.map(([, name, text, bound, json]) => (name ? [name, text] : [bound, JSON.parse(json!)])))
     .map(entries => Object.fromEntries(entries))
+}
+
+/** Returns the errors and warnings. */
+async function checkCustomSlides(slides: string) {
+  const folder = createProject({
+    'talk.md': '---\nlang: en\n---\n\n# Talk\n\n## Scenes\n\n<!-- slide: file scenes.slide.md -->\n',
+    'scenes.slide.md': slides,
+  })
+  const { problems } = await compileArticle(join(folder, 'talk.md'), { outDir: join(folder, 'deck'), check: true })
+
+  return problems.filter(({ severity }) => severity !== 'notice')
 }
 
 it.each(releasedProps)('<%s> still takes %j', (component, props) => {
@@ -84,7 +105,24 @@ it('finds the snippets', () => {
 // A slide's `captions`, `keyStep` and numbered clicks all count steps.
 it.each(sampleCases(Object.entries(sceneSteps)))('plays the released steps of the scene %s', async (name, steps) => {
   const frames = await prepareAndPlay(await loadScene(name), undefined)
-  expect(frames.map(({ caption }) => caption.key.split('.').at(-1)).join(' ')).toBe(replaceWatchOpening(steps))
+  const played = frames.map(({ caption }) => caption.key.split('.').at(-1))
+
+  expect(played.join(' ')).toBe(REDRAWN_STEPS[name] ?? replaceWatchOpening(steps))
+})
+
+it.each(Object.entries(REDRAWN_STEPS))('announces the changed steps of the scene %s', (name, steps) => {
+  const countClicks = (keys: string) => keys.split(' ').length - 1
+  const row = `| \`<Scene name="${name}" />\` | ${countClicks(sceneSteps[name]!)} | ${countClicks(steps)} |`
+
+  expect(readText(projectRoot, 'CHANGELOG.md')).toContain(row)
+  expect(REDRAWS_IN_PLACE.flat()).toContain(`Scene/${name}`)
+})
+
+it('warns about captions that were written for the released steps of deployment-life', async () => {
+  const captions = JSON.stringify(sceneSteps['deployment-life']!.split(' '))
+  const problems = await checkCustomSlides(`<Scene name="deployment-life" :captions='${captions}' />`)
+
+  expect(problems).toMatchObject([{ code: 'caption-count', severity: 'warning' }])
 })
 
 it('plays a compiled scene block', async () => {
@@ -107,13 +145,7 @@ it.each(sceneTagsByRelease.flat())('plays the released steps of $tag', async ({ 
 })
 
 it('accepts the released tags on a custom slide without a warning', async () => {
-  const folder = createProject({
-    'talk.md': '---\nlang: en\n---\n\n# Talk\n\n## Scenes\n\n<!-- slide: file scenes.slide.md -->\n',
-    'scenes.slide.md': sceneTagsByRelease
-      .flatMap(sampleCases)
-      .map(({ tag }) => tag)
-      .join('\n\n---\n\n'),
-  })
-  const { problems } = await compileArticle(join(folder, 'talk.md'), { outDir: join(folder, 'deck'), check: true })
-  expect(problems.filter(({ severity }) => severity !== 'notice')).toEqual([])
+  const tags = sceneTagsByRelease.flatMap(sampleCases).map(({ tag }) => tag)
+
+  expect(await checkCustomSlides(tags.join('\n\n---\n\n'))).toEqual([])
 })

@@ -51,29 +51,30 @@ const LANDSCAPE_LAYOUT: RulesLayout = {
   })),
 }
 
+/** Above 703 px of height, a phone would scale the smallest text below 11 px. */
 const PORTRAIT_LAYOUT: RulesLayout = {
   board: createBox(2, 37, 426, 134),
   card: createBox(12, 53, 406, 108),
   entries: [42, 174, 306].map(x => [x, 128]),
-  controller: createBox(97, 217, 236, 58),
-  proxy: createBox(115, 219, 200, 54),
-  routes: { list: 'M215 217V163', watch: 'M215 179V216', write: 'M215 273V338' },
-  wheel: [215, 450],
-  radius: 110,
-  name: [232, 300],
-  note: createBox(226, 306, 204, 26),
+  controller: createBox(97, 213, 236, 58),
+  proxy: createBox(115, 213, 200, 54),
+  routes: { list: 'M215 213V163', watch: 'M215 179V210', write: 'M215 267V324' },
+  wheel: [215, 408],
+  radius: 82,
+  name: [232, 290],
+  note: createBox(226, 295, 204, 26),
   crowd: [70, 90],
   entrance: [
-    [70, 190],
-    [128, 366],
+    [62, 190],
+    [134, 366],
   ],
   pods: [-1, 0, 1].map(side => ({
-    centre: [215 + 140 * side, 690],
+    centre: [215 + 140 * side, 592],
     lane: [
-      [215 + 62 * side, side ? 564 : 574],
-      [215 + 124 * side, 640],
+      [215 + 58 * side, side ? 484 : 500],
+      [215 + 116 * side, side ? 550 : 542],
     ],
-    counter: [215 + 140 * side, 766],
+    counter: [215 + 140 * side, 665],
   })),
 }
 

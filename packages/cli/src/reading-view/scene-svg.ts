@@ -43,7 +43,7 @@ export async function readColourTokens(): Promise<Record<'light' | 'dark', strin
   const extractTokens = (block: RegExp) =>
     [
       ...(block.exec(css)?.[1] ?? '').matchAll(
-        /--(?:paper|raised|line|ink|failure|actor|moon|sun|score|text|part)[\w-]*:[^;]+;/g,
+        /--(?:paper|raised|line|ink|failure|actor|moon|sun|score|wheel|text|part)[\w-]*:[^;]+;/g,
       ),
     ]
       .map(([line]) => line)

@@ -1,4 +1,4 @@
-import { SIMULATOR_WORDS } from './public-lists.ts'
+import { RE_SIMULATED_IP, SIMULATOR_WORDS } from './public-lists.ts'
 
 export interface Masker {
   /** Masks each word that is neither shown nor the simulator's own. */
@@ -15,7 +15,6 @@ const RE_BEFORE_NUMBER = /(?:\bsleep |\/\/[\w.-]+:|localhost:)$/
 const RE_WORD_CHARACTER = /[\p{L}\p{N}_]/u
 const RE_NUMBER = /^\d+$/
 const RE_IP = /^\d+\.\d+\.\d+\.\d+$/
-const RE_SIMULATED_IP = /^10\.(?:244|96)\./
 const RE_CLUSTER_DOMAIN = /(?:\.default)?(?:\.svc(?:\.cluster\.local)?)?$/
 
 interface MaskerOptions {
@@ -48,7 +47,7 @@ export function createMasker({ shown = [], placeholder }: MaskerOptions = {}): M
 
   function maskWord(word: string): string {
     const isShown = shownWords.has(word) || shownWords.has(word.replace(RE_CLUSTER_DOMAIN, ''))
-    return isShown || SIMULATOR_WORDS.has(word) || (RE_IP.test(word) && RE_SIMULATED_IP.test(word)) ? word : hide(word)
+    return isShown || SIMULATOR_WORDS.has(word) || RE_SIMULATED_IP.test(word) ? word : hide(word)
   }
 
   function maskProgram(text: string): string {

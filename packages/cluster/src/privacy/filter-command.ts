@@ -2,9 +2,8 @@
 import { splitWords } from '../kubectl/command-line.ts'
 import { createMasker } from './create-masker.ts'
 import { filterManifest } from './filter-manifest.ts'
-import { PUBLIC_FLAGS, SWITCH_FLAGS } from './public-lists.ts'
+import { MASK, PUBLIC_FLAGS, SWITCH_FLAGS } from './public-lists.ts'
 
-const MASK = '***'
 /** A shell word, with its quotes. */
 export const RE_WORD = /(?:[^\s"'\\]|\\.|"(?:[^"\\]|\\.)*"?|'[^']*'?)+/g
 /** The shell removes these before kubectl sees a word. */
@@ -22,6 +21,7 @@ const RE_PLAIN_COMMAND = /^(?:kubectl|k|stop|start|cut|heal|load|sleep) [^\n|;&<
 /** Their `key=value` arguments are scheduling fields. */
 const PUBLIC_SUBCOMMANDS = [['label'], ['taint'], ['set', 'image'], ['set', 'selector']]
 const BEFORE_SUBCOMMAND = new Set(['$', '!', 'do', 'then', 'kubectl', 'k'])
+const SHELL_TEXT_STARTS = ['echo', 'printf', '<<<']
 const DATA_FLAGS = ['--from-literal', '-p', '--patch']
 const JSON_FLAGS = ['--overrides', '-p', '--patch']
 
@@ -36,6 +36,10 @@ function hasPublicPairs(positionals: readonly string[]): boolean {
   return PUBLIC_SUBCOMMANDS.some(words => words.every((word, index) => positionals[start + index] === word))
 }
 
+function isShellText(positionals: readonly string[], word: string): boolean {
+  return /^<<<./.test(word) || positionals.some(name => SHELL_TEXT_STARTS.includes(name))
+}
+
 function isPublicJson(word: string): boolean {
   try {
     const value: unknown = JSON.parse(splitWords(word)[0]!.replace(RE_FLAG, ''))
@@ -48,8 +52,10 @@ function isPublicJson(word: string): boolean {
 /**
  * @param line a command on one line
  * @param showsData whether the picture is about the data that the command writes. A Secret's is masked anyway
+ * @param names the public words that a container's program may have
  */
-export function filterCommand(line: string, showsData = false): string {
+export function filterCommand(line: string, showsData = false, names: readonly string[] = []): string {
+  const { maskProgram } = createMasker({ shown: names, placeholder: MASK })
   // Any mention counts, since a false match only masks more.
   const isSecret = RE_SECRET.test(line.replace(RE_QUOTING, ''))
   const isDataPublic = showsData && !isSecret
@@ -64,7 +70,10 @@ export function filterCommand(line: string, showsData = false): string {
   }
 
   function filterWord(word: string): string {
-    if (isProgram) return masker.maskProgram(word)
+    if (isProgram) return maskProgram(word)
+
+    // What a shell prints or reads here can end up in a Secret.
+    if (!isDataPublic && isShellText(positionals, word)) return maskProgram(word)
 
     const plain = word.replace(RE_QUOTING, '')
     const maskFrom = (start: number) => plain.slice(0, start) + (RE_NAME.exec(plain.slice(start))?.[0] ?? '') + MASK
@@ -85,7 +94,8 @@ export function filterCommand(line: string, showsData = false): string {
     }
 
     const isPublicPair = hasPublicPairs(positionals) && !hasOperator(word.replace(RE_FINAL_OPERATOR, ''))
-    return isDataPublic || isPublicPair ? word : maskFrom(0)
+    const isVariable = positionals.every(name => name === 'export')
+    return (isDataPublic && !isVariable) || isPublicPair ? word : maskFrom(0)
   }
 
   return line.replace(RE_WORD, word => {

@@ -10,6 +10,21 @@ export interface ManifestContext {
   isCustom?: boolean
 }
 
+/** A text or a number in a manifest. */
+export interface ManifestValue {
+  text: string
+  /** The names under which a command can ask for it: its field, its key or its variable. */
+  names: string[]
+  /** The name of a field, a key, a variable or a mounted path counts as public. */
+  privacy: 'public' | 'private' | 'secret'
+  isProgram?: boolean
+  /** For the name of a variable or a mounted file, the key from which it gets its value. */
+  aliasOf?: string
+}
+
+/** The kind of object that a manifest describes. */
+export type ManifestKind = Omit<ManifestContext, 'masker'>
+
 /** The field names from the object's root, without list indexes. */
 type FieldPath = readonly string[]
 
@@ -19,13 +34,37 @@ const TYPE_FIELDS = ['apiVersion', 'kind', 'metadata']
 const MAPS = ['annotations', 'data', 'stringData', 'binaryData', 'parameters', 'volumeAttributes', 'options']
 /** Lists of `name` and `value`. */
 const PAIR_LISTS = ['env', 'httpHeaders', 'sysctls', 'options']
+/** They say where a container finds a value, and a command that asks for the value repeats them. */
+const RE_REFERENCE = /(?:^|\.)(?:env\.name|volumeMounts\.(?:mountPath|subPath)|\w+KeyRef\.key|items\.(?:key|path))$/
 const PROGRAM_FIELDS = ['command', 'args']
 const RE_ORDER_DIRECTIVE = /^\$(?:setElementOrder|deleteFromPrimitiveList)\//
 const RE_INDEX = /^(?:\d+|-)$/
 const RE_BASE64 = /^(?:[A-Z\d+/]{4})*(?:[A-Z\d+/]{2}==|[A-Z\d+/]{3}=)?$/i
 
-function isCustomField(path: FieldPath, { isCustom }: ManifestContext): boolean {
+function isCustomField(path: FieldPath, { isCustom }: ManifestKind): boolean {
   return Boolean(isCustom) && path.length > 0 && !TYPE_FIELDS.includes(path[0]!)
+}
+
+function isFreeForm(path: FieldPath, kind: ManifestKind): boolean {
+  return isCustomField(path, kind) || path.some(field => MAPS.includes(field))
+}
+
+/** Whether a field is public with all that it contains. */
+function isPublicSubtree(path: FieldPath, kind: ManifestKind): boolean {
+  return !isFreeForm(path, kind) && path.some(field => PUBLIC_SUBTREES.has(field))
+}
+
+function isPublicNumber(path: FieldPath, kind: ManifestKind): boolean {
+  return !isFreeForm(path, kind) && !path.includes('env')
+}
+
+function isPublicText(path: FieldPath, kind: ManifestKind): boolean {
+  const field = path.at(-1) ?? ''
+  const parent = path.at(-2) ?? ''
+  if (MAPS.includes(parent)) return parent === 'annotations' && PUBLIC_ANNOTATIONS.has(field)
+
+  const isListed = PUBLIC_FIELDS.has(field) || RE_PUBLIC_FIELD.test(field)
+  return isListed && !PAIR_LISTS.includes(parent) && !isCustomField(path, kind)
 }
 
 function filterKey(key: string, parent: FieldPath, context: ManifestContext): string {
@@ -47,7 +86,6 @@ function filterLastApplied(text: string, context: ManifestContext): string {
 function filterEntry(map: string, key: string, text: string, context: ManifestContext): string {
   const { masker, isSecret } = context
   if (key === LAST_APPLIED) return filterLastApplied(text, context)
-  if (map === 'annotations' && PUBLIC_ANNOTATIONS.has(key)) return text
   if (masker.maskValue(key, text) === text) return text
 
   const isEncoded = map === 'binaryData' || (map === 'data' && isSecret)
@@ -65,21 +103,18 @@ function filterText(text: string, path: FieldPath, name: string, context: Manife
   const field = path.at(-1) ?? ''
   const parent = path.at(-2) ?? ''
 
+  if (isPublicText(path, context)) return text
   if (MAPS.includes(parent)) return filterEntry(parent, field, text, context)
   if (field === 'value' || isCustomField(path, context)) return masker.maskValue(name || field, text)
-  if (PROGRAM_FIELDS.includes(field)) return masker.maskProgram(text)
-
-  const isPublic = (PUBLIC_FIELDS.has(field) || RE_PUBLIC_FIELD.test(field)) && !PAIR_LISTS.includes(parent)
-  return isPublic ? text : masker.maskWords(text)
+  return PROGRAM_FIELDS.includes(field) ? masker.maskProgram(text) : masker.maskWords(text)
 }
 
 /** `name` is that of the object which has the field, such as an environment variable's. */
 function filterField(value: unknown, path: FieldPath, context: ManifestContext, name = ''): unknown {
-  const isFreeForm = isCustomField(path, context) || path.some(field => MAPS.includes(field))
-  if (!isFreeForm && path.some(field => PUBLIC_SUBTREES.has(field))) return value
+  if (isPublicSubtree(path, context)) return value
 
   if (typeof value === 'string') return filterText(value, path, name, context)
-  if (typeof value === 'number') return isFreeForm || path.includes('env') ? 0 : value
+  if (typeof value === 'number') return isPublicNumber(path, context) ? value : 0
   if (Array.isArray(value)) return value.map(item => filterField(item, path, context))
   if (!isObject(value)) return value
 
@@ -119,4 +154,46 @@ function filterOperation(operation: unknown, context: ManifestContext): unknown 
 export function filterManifest(manifest: unknown, context: ManifestContext): unknown {
   if (Array.isArray(manifest)) return manifest.map(operation => filterOperation(operation, context))
   return filterField(manifest, [], context)
+}
+
+function classifyValue(value: unknown, path: FieldPath, kind: ManifestKind): ManifestValue['privacy'] {
+  const isPublic = typeof value === 'string' ? isPublicText(path, kind) : isPublicNumber(path, kind)
+  const isReference = !isFreeForm(path, kind) && RE_REFERENCE.test(path.join('.'))
+  if (isPublic || isReference || isPublicSubtree(path, kind)) return 'public'
+
+  return kind.isSecret ? 'secret' : 'private'
+}
+
+function listAliases({ name, valueFrom, key, path }: Record<string, unknown>): ManifestValue[] {
+  const reference = isObject(valueFrom) ? valueFrom.configMapKeyRef : undefined
+  const text = isObject(reference) ? name : path
+  const aliasOf = isObject(reference) ? reference.key : key
+
+  return typeof text === 'string' && typeof aliasOf === 'string'
+    ? [{ text, aliasOf, names: [], privacy: 'public' }]
+    : []
+}
+
+/** Lists a manifest's keys and values, each with whether it may be published. */
+export function listValues(value: unknown, kind: ManifestKind, path: FieldPath = [], name = ''): ManifestValue[] {
+  if (value === null || value === undefined) return []
+  if (Array.isArray(value)) return value.flatMap(item => listValues(item, kind, path))
+
+  if (!isObject(value)) {
+    const field = path.at(-1) ?? ''
+    const names = field === 'value' ? [field, name] : [field]
+    const privacy = classifyValue(value, path, kind)
+    return [{ text: String(value), names, privacy, isProgram: PROGRAM_FIELDS.includes(field) }]
+  }
+
+  // These two repeat the other fields.
+  const entries = Object.entries(value).filter(([key]) => key !== 'managedFields' && key !== LAST_APPLIED)
+  const ownName = typeof value.name === 'string' ? value.name : ''
+
+  return entries
+    .flatMap(([key, item]): ManifestValue[] => [
+      { text: key, names: [], privacy: 'public' },
+      ...listValues(item, kind, [...path, key.replace(RE_ORDER_DIRECTIVE, '')], ownName),
+    ])
+    .concat(isFreeForm(path, kind) ? [] : listAliases(value))
 }

@@ -2,6 +2,12 @@
 import { listImageWords } from '../kubelet/image-registry.ts'
 import { utilities } from '../kubelet/shell/utilities.ts'
 
+/** Replaces a private value. */
+export const MASK = '***'
+
+/** The networks of the simulated pods and Services. */
+export const RE_SIMULATED_IP = /^10\.(?:244|96)\.\d+\.\d+$/
+
 const toSet = (list: string): ReadonlySet<string> => new Set(list.trim().split(/\s+/))
 
 /** Fields that are public with all that they contain. */

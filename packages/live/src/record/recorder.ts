@@ -1,4 +1,5 @@
 /** Turns nodes, files and commands into one record per command. Scene blocks, watches and labs all draw from it. */
+import type { KnownValues } from '#cluster/privacy'
 import type { Simulation } from '#cluster/simulation'
 import type { ClusterRun } from '../cluster-run.ts'
 import type { Observer } from './observe-revisions.ts'
@@ -11,6 +12,7 @@ import type {
   SchedulingCycle,
   ScriptCommand,
 } from './recording.ts'
+import { createKnownValues } from '#cluster/privacy'
 import { createTerminalState, diffTerminalStates } from '#cluster/terminal'
 import { advanceRun, createForwardRun, performAction } from '../cluster-run.ts'
 import { INITIAL_TERMINAL_STATE } from '../terminal-state.ts'
@@ -19,6 +21,7 @@ import { lookAhead } from './look-ahead.ts'
 import { observeRevisions } from './observe-revisions.ts'
 import { observeScheduler } from './observe-scheduler.ts'
 import { addPods, letterGeneratedPods, listShortNames, resetLetters } from './pod-names.ts'
+import { addCommand, addEffects, addFiles } from './private-values.ts'
 import { showCommand } from './public-view.ts'
 import { readClusterState } from './read-cluster-state.ts'
 import { tryCommand } from './run-command.ts'
@@ -36,6 +39,8 @@ export interface RecorderOptions {
   allowsFailures?: boolean
   /** The article shows the commands as code, so they and their output are published as they are. */
   isVerbatim?: boolean
+  /** The picture is about the data that its commands write, so their lines show it. A Secret's is masked anyway. */
+  showsData?: boolean
   /** Explains why a command couldn't read a file. Returns undefined if that isn't its problem. */
   explainUnreadFile?: (command: ScriptCommand, output: string) => string | undefined
 }
@@ -45,6 +50,7 @@ export interface Recorder {
   run: ClusterRun
   names: PodNames
   options: RecorderOptions
+  values: KnownValues
   /** The setup's too. */
   records: CommandRecord[]
   /** The time from which a `sleep` counts. */
@@ -69,7 +75,10 @@ export function createRecorder(cluster: Simulation, options: RecorderOptions = {
   if (terminal) performAction(run, { does: { terminal } })
 
   addPods(names, readClusterState(cluster).pods)
-  return { run, names, options, records: [], commandEnd: cluster.now, revisions, cycles }
+  const values = createKnownValues()
+  if (!options.isVerbatim) addFiles(values, options.files)
+
+  return { run, names, options, values, records: [], commandEnd: cluster.now, revisions, cycles }
 }
 
 /** Advances the recorder's own cluster. */
@@ -91,6 +100,7 @@ async function planCommand(recorder: Recorder, command: ScriptCommand): Promise<
   letterGeneratedPods(names, Object.keys(readClusterState(run.cluster).pods))
 
   const { result, history, commandEnd } = await tryCommand(run, command, listShortNames(names))
+  addCommand(recorder, command)
   checkResult(recorder, command, result)
 
   run.history = history
@@ -127,6 +137,8 @@ export async function recordCommand(recorder: Recorder, command: ScriptCommand):
   for (const { pods } of states) addPods(names, pods)
 
   const effects = { ...result, ...observed, command, states, facts, writes }
+  addEffects(recorder, effects)
+
   const record = { ...effects, shown: showCommand(recorder, effects) }
   recorder.records.push(record)
   return record
@@ -135,5 +147,6 @@ export async function recordCommand(recorder: Recorder, command: ScriptCommand):
 /** Ends the commands that the audience doesn't see: letters start again, and a `sleep` counts from now. */
 export function endSetup(recorder: Recorder): void {
   resetLetters(recorder.names, recorder.options.firstLetter)
+  recorder.values.shownWords.clear()
   recorder.commandEnd = recorder.run.cluster.now
 }

@@ -66,6 +66,8 @@ export interface Revision<T = Unstructured> {
   object: T
   previous?: T
   request: WriteRequest
+  /** The type of the event that the API server has sent to each client, by its name in the trace. */
+  sent: Record<string, string | undefined>
 }
 
 /** A pod in the scheduler's cache. */
@@ -119,6 +121,26 @@ export interface ShownOutput {
   isError: boolean
   /** Only the warnings of a command whose effect is in the picture. */
   isWarning?: boolean
+  /** It only confirms writes that change no pod, node or workload. A picture that draws every write leaves it out. */
+  isConfirmation?: boolean
+}
+
+/** How a command ended, which explains a write without a revision. */
+export interface ShownOutcome {
+  isFailure: boolean
+  /** The request that was refused, or else the last write, as in `update configmaps/tea`. */
+  request?: string
+  /** The API server's refusal, as in `409 Conflict`. */
+  status?: string
+  message?: string
+}
+
+/** A field that the simulator ignores. It is for the author, and may quote a value. */
+export interface UnmodelledWarning {
+  message: string
+  field: string
+  /** Set if the command names only one of the files. */
+  file?: string
 }
 
 /** What a picture may show of a command. */
@@ -129,6 +151,10 @@ export interface ShownCommand {
   output?: ShownOutput
   /** It only waits or prepares something, as `rollout status` does, so it needs no step. */
   isIdle: boolean
+  /** The value of `--as`. */
+  user?: string
+  outcome: ShownOutcome
+  warnings: UnmodelledWarning[]
 }
 
 export interface CommandRecord extends CommandEffects {

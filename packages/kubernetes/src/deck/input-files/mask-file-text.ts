@@ -1,6 +1,7 @@
 /** kubectl's messages quote what it read, and a build's log may be public. */
 import type { InputFile } from './types.ts'
 import { Buffer } from 'node:buffer'
+import { MASK } from '#cluster/privacy'
 import { isObject } from '#scenes/input'
 
 const RE_PATCH = /error when applying patch:.*\sfor: (?=")/gs
@@ -42,5 +43,5 @@ export function maskFileText(message: string, files: readonly InputFile[]): stri
     !word.split('/').every(part => part === '' || names.has(part)) &&
     (secrets.has(word) || long.some(secret => word.includes(secret)))
 
-  return message.replace(RE_PATCH, '').replace(RE_WORD, word => (isSecret(word) ? '***' : word))
+  return message.replace(RE_PATCH, '').replace(RE_WORD, word => (isSecret(word) ? MASK : word))
 }

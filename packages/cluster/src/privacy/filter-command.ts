@@ -15,13 +15,15 @@ const RE_SECRET = /\bsecrets?\b/i
 const RE_QUOTED = /\\.|"(?:[^"\\]|\\.)*"|'[^']*'/g
 /** Outside quotes, these start another command or a comment. */
 const RE_OPERATOR = /[;&|(`]|^#/
+const RE_HERE_STRING = /^<<<./
 const RE_FINAL_OPERATOR = /[;&|]+$/
 const RE_PLAIN_COMMAND = /^(?:kubectl|k|stop|start|cut|heal|load|sleep) [^\n|;&<>$`#]*$/
 
 /** Their `key=value` arguments are scheduling fields. */
 const PUBLIC_SUBCOMMANDS = [['label'], ['taint'], ['set', 'image'], ['set', 'selector']]
-const BEFORE_SUBCOMMAND = new Set(['$', '!', 'do', 'then', 'kubectl', 'k'])
-const SHELL_TEXT_STARTS = ['echo', 'printf', '<<<']
+const PRINTING_PROGRAMS = ['echo', 'printf']
+const SHELL_KEYWORDS = ['$', '!', 'do', 'then']
+const BEFORE_SUBCOMMAND = new Set([...SHELL_KEYWORDS, 'kubectl', 'k'])
 const DATA_FLAGS = ['--from-literal', '-p', '--patch']
 const JSON_FLAGS = ['--overrides', '-p', '--patch']
 
@@ -37,7 +39,8 @@ function hasPublicPairs(positionals: readonly string[]): boolean {
 }
 
 function isShellText(positionals: readonly string[], word: string): boolean {
-  return /^<<<./.test(word) || positionals.some(name => SHELL_TEXT_STARTS.includes(name))
+  const program = positionals.find(name => !SHELL_KEYWORDS.includes(name)) ?? ''
+  return PRINTING_PROGRAMS.includes(program) || positionals.at(-1) === '<<<' || RE_HERE_STRING.test(word)
 }
 
 function isPublicJson(word: string): boolean {

@@ -40,6 +40,11 @@ export function addFiles(values: KnownValues, files: Readonly<Record<string, str
     addValues(values, listFileValues(path.split('/').at(-1)!, text ?? ''))
 }
 
+/** Call it for each object that reaches the cluster without a recorded command, or an output can show all its values. */
+export function addManifest({ values }: Recorder, manifest: unknown): void {
+  addValues(values, listObjectValues(manifest))
+}
+
 /** The program of an `exec` may name an object, a variable or a mounted file. */
 export function filterLine({ values, options }: Recorder, command: ScriptCommand): string {
   const { line } = splitCommand(command)

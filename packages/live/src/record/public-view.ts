@@ -1,6 +1,13 @@
 /** What a picture may show of a command and its output. */
 import type { Recorder } from './recorder.ts'
-import type { CommandEffects, CommandRequest, ShownCommand, ShownOutcome, ShownOutput } from './recording.ts'
+import type {
+  CommandEffects,
+  CommandRequest,
+  ShownCommand,
+  ShownOutcome,
+  ShownOutput,
+  UnmodelledWarning,
+} from './recording.ts'
 import { RE_WORD } from '#cluster/privacy'
 import {
   describeError,
@@ -16,8 +23,6 @@ import {
 } from './describe-error.ts'
 import { filterLine, hasRequest, maskOutput } from './private-values.ts'
 import { truncateWords } from './truncate-words.ts'
-
-export { getErrorText, RE_NOT_MODELLED_WARNING }
 
 const MAX_MESSAGE_LENGTH = 120
 /** Leaves out kubectl's remarks on its own annotation, and on the pods of a drain, which the caption covers. */
@@ -107,14 +112,19 @@ function describeOutcome(recorder: Recorder, effects: CommandEffects): ShownOutc
   }
 }
 
+export function listUnmodelledWarnings(output: string): UnmodelledWarning[] {
+  return Array.from(output.matchAll(RE_UNMODELLED_FIELD))
+    .filter(([, field]) => !RE_INVISIBLE_FIELD.test(field!))
+    .map(([message, field]) => ({ message, field: field! }))
+}
+
 /** A warning points into the file if the command names only one. */
-function listWarnings({ options }: Recorder, { command, output, isError }: CommandEffects): ShownCommand['warnings'] {
+function listWarnings({ options }: Recorder, { command, output, isError }: CommandEffects): UnmodelledWarning[] {
   const words: string[] = command.text.split(/[\s="']+(?:\.\/)?/)
   const files = Object.keys(options.files ?? {}).filter(name => words.includes(name))
+  const file = files.length === 1 ? files[0] : undefined
 
-  return Array.from(isError ? [] : output.matchAll(RE_UNMODELLED_FIELD))
-    .filter(([, field]) => !RE_INVISIBLE_FIELD.test(field!))
-    .map(([message, field]) => ({ message, field: field!, file: files.length === 1 ? files[0] : undefined }))
+  return isError ? [] : listUnmodelledWarnings(output).map(warning => ({ ...warning, file }))
 }
 
 export function showCommand(recorder: Recorder, effects: CommandEffects): ShownCommand {

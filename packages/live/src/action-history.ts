@@ -7,13 +7,13 @@ import type { CpuLoad } from '#cluster/simulation'
 import type { TerminalChanges } from '#cluster/terminal'
 import type { SwitchCommand } from './switches.ts'
 
-/** A user action: an API write, a component's switch, a load, or a change of the terminal's files or variables. */
+/** A user action: an API write, a component's switch, a load, a new Node's machine, or a change in the terminal. */
 export interface ClusterAction {
   /** Simulated time in ms. */
   at: number
   /** Timeline label. If a command sends several requests, only the first has one. */
   name?: string
-  does: ApiRequest | SwitchCommand | { load: CpuLoad } | { terminal: TerminalChanges }
+  does: ApiRequest | SwitchCommand | { load: CpuLoad } | { join: string } | { terminal: TerminalChanges }
 }
 
 export interface ActionHistory {

@@ -6,6 +6,7 @@ import { ask, getApiClient, sendAndWait } from '#cluster/apiserver'
 import { checkpoint } from '#cluster/checkpoint'
 import { operate, runTo, setLoad, truncateTrace } from '#cluster/simulation'
 import { faultTolerantHandlers } from './fault-tolerant-handlers.ts'
+import { startMachine } from './record/join-nodes.ts'
 import { getSwitchOperations } from './switches.ts'
 
 export interface ClusterRun {
@@ -68,6 +69,7 @@ function applyNextAction(run: ClusterRun): void {
   if (getTimeSinceCheckpoint(run) > 0) saveCheckpoint(run)
   if ('method' in does) ask(run.cluster, 'kubectl', does)
   else if ('load' in does) setLoad(run.cluster, does.load)
+  else if ('join' in does) startMachine(run.cluster, does.join)
   else if ('verb' in does) getSwitchOperations(run.cluster, does)?.forEach(operation => operate(run.cluster, operation))
   run.done += 1
 }

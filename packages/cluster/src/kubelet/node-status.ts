@@ -76,8 +76,8 @@ function createInitialNode(kubelet: Kubelet, now: number): Node {
   } = kubelet.options
   const allTaints = [...taints, ...(cloudProvider ? [uninitializedTaint] : [])]
   const platform = {
-    'beta.kubernetes.io/arch': 'amd64',
-    'beta.kubernetes.io/os': 'linux',
+    'beta.kubernetes.io/arch': labels['kubernetes.io/arch'] ?? 'amd64',
+    'beta.kubernetes.io/os': labels['kubernetes.io/os'] ?? 'linux',
     'kubernetes.io/arch': 'amd64',
     'kubernetes.io/hostname': node,
     'kubernetes.io/os': 'linux',
@@ -136,11 +136,23 @@ export function registerNode(kubelet: Kubelet, context: ActorContext): void {
   )
 }
 
+/** Adds the default labels and the machine's details to a Node that someone else has created. */
+function completeNode(kubelet: Kubelet, context: ActorContext): void {
+  const { metadata, status } = createInitialNode(kubelet, context.now)
+  const path = getResourcePath('nodes', undefined, metadata.name)
+  const { conditions: _, ...details } = status!
+  const request = { method: 'PATCH', headers: { 'content-type': 'application/merge-patch+json' } }
+
+  sendRequest(kubelet.connection, { ...request, path, body: { metadata: { labels: metadata.labels } } }, context)
+  sendRequest(kubelet.connection, { ...request, path: `${path}/status`, body: { status: details } }, context)
+}
+
 /** Treats Created and AlreadyExists as success, and retries anything else with backoff. */
 export function handleRegistrationResponse(kubelet: Kubelet, status: number, context: ActorContext): void {
   const { node } = kubelet
   if (status === 201 || status === 409) {
     node.registered = true
+    if (status === 409 && kubelet.options.adoptsNode) completeNode(kubelet, context)
     recordNodeEvent(kubelet, 'Starting', 'Starting kubelet.', context)
     return syncNodeStatus(kubelet, context)
   }

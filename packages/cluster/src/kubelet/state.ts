@@ -23,6 +23,8 @@ export interface KubeletOptions {
   taints?: readonly Taint[]
   /** With an external cloud provider, the node waits for the cloud-controller-manager to initialize it. */
   cloudProvider?: 'external'
+  /** Its Node exists already, with nothing but what a manifest has given it. */
+  adoptsNode?: boolean
 }
 
 /** The kubelet's view of one container of a pod. */

@@ -14,6 +14,7 @@ const request = z.object({
 })
 const switchCommand = z.strictObject({ verb: z.enum(['stop', 'start', 'cut', 'heal']), id: z.string() })
 const loadChange = z.strictObject({ load: z.strictObject({ namespace: name, name, milliCpu: count }) })
+const nodeJoin = z.strictObject({ join: name })
 const terminalSection = z.record(z.string(), z.string().nullable()).optional()
 const terminalChange = z.strictObject({
   terminal: z.strictObject({
@@ -28,7 +29,7 @@ const action = z.toZod<ClusterAction>()(
   z.strictObject({
     at: z.number(),
     name: z.string().optional(),
-    does: z.union([request, switchCommand, loadChange, terminalChange]),
+    does: z.union([request, switchCommand, loadChange, nodeJoin, terminalChange]),
   }),
 )
 

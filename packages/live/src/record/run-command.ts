@@ -6,8 +6,9 @@ import type { ApiExchange } from '../headless-terminal.ts'
 import type { ShortNames } from '../short-names.ts'
 import type { CommandRequest, CommandResult, ScriptCommand } from './recording.ts'
 import { getRequestInfo } from '#cluster/apiserver'
-import { advanceRun, forkRun } from '../cluster-run.ts'
+import { advanceRun, forkRun, performAction } from '../cluster-run.ts'
 import { runHeadless } from '../headless-terminal.ts'
+import { listJoiningNodes } from './join-nodes.ts'
 
 interface Trial {
   result: CommandResult
@@ -32,6 +33,7 @@ function toRequest({ request, response: { status, body } }: ApiExchange): Comman
       name: name || ((request.body as Unstructured | undefined)?.metadata?.name ?? ''),
       status,
       reason: status >= 400 ? (body as Unstructured | undefined)?.reason : undefined,
+      cause: status >= 400 ? (body as Unstructured | undefined)?.details?.causes?.[0]?.message : undefined,
     },
   ]
 }
@@ -49,6 +51,7 @@ export async function tryCommand(original: ClusterRun, command: ScriptCommand, s
   const options = { getShortNames: () => shortNames, maxStateLength: MAX_STATE_LENGTH }
   const { printed, isError, isInterrupted, exchanges } = await runHeadless(run, command.text, options)
   const requests = exchanges.flatMap(toRequest)
+  for (const { metadata } of listJoiningNodes(run.cluster)) performAction(run, { does: { join: metadata.name! } })
 
   const actions = run.history.actions.slice(original.done)
   const hasActed = actions.some(({ does }) => !('terminal' in does))

@@ -8,13 +8,16 @@ import { getSwitches } from '../switches.ts'
  */
 const LATENCY = { controllers: 20, scheduler: 120, runtime: 200 }
 
+export function setRuntimeLatency(cluster: Simulation, node: string): void {
+  setLatency(cluster, [`kubelet/${node}`, `containerd/${node}`], LATENCY.runtime)
+}
+
 /** Starts the empty cluster of a scene block, a watch or a lab. */
 export function startRecordedCluster(options: Pick<ClusterOptions, 'nodes' | 'scheduler' | 'drawn'>): Simulation {
   const cluster = startCluster(options)
   setLatency(cluster, ['kube-controller-manager', 'kube-apiserver'], LATENCY.controllers)
   setLatency(cluster, ['kube-scheduler', 'kube-apiserver'], LATENCY.scheduler)
-  for (const { id } of getSwitches(cluster).filter(({ isNode }) => isNode))
-    setLatency(cluster, [`kubelet/${id}`, `containerd/${id}`], LATENCY.runtime)
+  for (const { id } of getSwitches(cluster).filter(({ isNode }) => isNode)) setRuntimeLatency(cluster, id)
 
   return cluster
 }

@@ -22,7 +22,6 @@ import {
   readsInput,
 } from './describe-error.ts'
 import { filterLine, hasRequest, maskOutput } from './private-values.ts'
-import { truncateWords } from './truncate-words.ts'
 
 const MAX_MESSAGE_LENGTH = 120
 /** Leaves out kubectl's remarks on its own annotation, and on the pods of a drain, which the caption covers. */
@@ -87,6 +86,11 @@ function findUser(line: string): string | undefined {
 
 function formatRequest({ verb, resource, name }: CommandRequest): string {
   return `${verb} ${[resource.split('/')[0], name].filter(Boolean).join('/')}`
+}
+
+/** Cuts between words, so that a name is either whole or left out. */
+function truncateWords(text: string, maxLength: number): string {
+  return text.length > maxLength ? `${text.slice(0, text.lastIndexOf(' ', maxLength - 1) + 1)}…` : text
 }
 
 function summarizeError(recorder: Recorder, effects: CommandEffects): string {

@@ -16,7 +16,7 @@ it.each([
   ['compiler/typography', 5],
   ['compiler/branding', 3],
   ['compiler/exercises', 4],
-  ['compiler/sleep', 3],
+  ['compiler/script-line', 3],
   ['compiler/sum', 2],
   ['compiler/utils', 16],
   ['cluster/objects', 4],

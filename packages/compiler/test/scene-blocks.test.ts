@@ -69,7 +69,7 @@ describe('the syntax', () => {
     ['nodes: 6\n---\nkubectl get pods', 6, 'from 1 to 5'],
     ['firstPod: web\n---\nkubectl get pods', 6, 'a capital letter'],
     ['begin:\n- kubectl run a\n- kubectl x: y\n---\nkubectl get pods', 8, 'Quote one'],
-    ['sleep 5\nkubectl get pods', 6, 'Move it below one'],
+    ['sleep 500\nsleep 500\nkubectl get pods', 7, 'up to 900'],
     ['kubectl get pods\nsleep forever', 7, 'number of seconds'],
     ['kubectl get pods\n# Late.', 7, 'no command follows'],
     ['# 3/2 Text\nkubectl get pods', 6, 'no click 3 of 2'],

@@ -422,7 +422,7 @@ scene:
     refused: 'The API server answers {status}{reason, select, Conflict {: the object has changed since it was read} other {}}. There is no revision, so there is no event.'
     failed: The command fails before its write. There is no revision, so there is no event.
     unchanged: The request changes nothing, so the API server writes nothing to etcd. There is no revision and no event.
-    not-sent: kubectl sends no write, so there is no revision and no event.
+    not-sent: The command writes nothing, so there is no revision and no event.
     converted: '{subject} {count, plural, one {gets} other {get}} {type}, because of the selector.'
     offline: '{subject} {count, plural, one {is} other {are}} offline.'
     other-namespace: '{subject} {count, plural, one {watches} other {watch}} another namespace.'
@@ -446,6 +446,9 @@ scene:
       sleep: '{seconds, plural, one {One second passes} other {# seconds pass}}.'
       stop: '{target, select, scheduler {The scheduler stops} controllers {The controllers stop} other {{target} stops}}. That writes nothing to etcd, so no watcher hears of it.'
       start: '{target, select, scheduler {The scheduler starts, and lists} controllers {The controllers start, and list} other {{target} starts, and its kubelet lists}} the current objects to catch up.'
+      cut: '{target} is cut off from the API server. That writes nothing to etcd, so no watcher hears of it.'
+      heal: '{target} can reach the API server again, and its kubelet catches up.'
+      other: The command writes nothing to etcd, so no watcher hears of it.
       stop-server: The API server stops, which closes every watch.
       start-server: The API server starts with a new watch cache, which has no past events.
       exec: The command runs inside the container. That writes nothing to etcd, so no watcher hears of it.
@@ -457,10 +460,9 @@ scene:
       provisioner: 'a provisioner{count, plural, one {, so the PersistentVolumeClaim stays unbound} other {}}'
       election: 'leader election{count, plural, one {, so the scheduler and the controllers hold no Lease} other {}}'
       cloud: 'a load balancer{count, plural, one {, so the Service gets no external IP} other {}}'
-      metrics: 'metrics{count, plural, one {, so the autoscaler only enforces its bounds} other {}}'
+      metrics: 'metrics other than CPU{count, plural, one {, so the autoscaler only enforces its bounds} other {}}'
       admission: 'part of the kubelet’s admission{count, plural, one {, so a pod stays Pending} other {}}'
     received: '{subject} {count, plural, one {gets} other {get}} {type}.'
-    quoted-error: '{status}: “{error}”. No revision, so no event.'
     expired: '{subject} {count, plural, one {asks} other {ask}} for the events after {revision}. The new watch cache starts later, so the answer is 410 Gone.'
     relisted: 'The events after {revision} are gone, so {first} and {last}.'
     relist:
@@ -471,35 +473,14 @@ scene:
       unchanged: '{count, plural, one {finds} other {find}} no change'
     outcomes:
       objects: '{count, number} object{count, plural, one {} other {s}}'
-      counted: 'The controller counted {current} of {desired, plural, one {# pod} other {# pods}}, so it {action}.'
-      surplus: 'The controller counted {current, plural, one {# pod} other {# pods}} instead of {desired}, so it {action}.'
+      counted: 'The controller counts {current} of {desired, plural, one {# pod} other {# pods}}, so it creates {objects}.'
+      surplus: 'The controller counts {current, plural, one {# pod} other {# pods}} instead of {desired}, so it deletes {objects}.'
       # Other languages add an article, which depends on count and isVowel.
       named: '{count, plural, other {}}{isVowel, select, other {}}{position, select, first {{capitalized}} other {{objects}}}'
-      recovered: '{object} {count, plural, other {went}} from {before} to Running.'
-      acted: '{writer} {action}.'
-      started: 'created {pods}{status, select, none {} Completed {, which {count, plural, one {has} other {have}} completed} other {, which {count, plural, one {is} other {are}} now {isNoun, select, true {in } other {}}{status}{node, select, none {} other { on {node}}}}}'
-      replaced: created {pods} to replace {replaced}
-      deleted: deleted {pods}
-      terminated: 'deleted {pods}, which stayed Terminating until the kubelet had stopped {count, plural, one {it} other {them}}'
-      held: '{object} {count, plural, one {is} other {are}} marked for deletion, but a finalizer still keeps {count, plural, one {it} other {them}} in etcd.'
-      gone: '{object} {count, plural, one {is} other {are}} now gone from etcd.'
-      same-name: '{writer} replaced {pods} with {count, plural, one {a new {isPod, select, true {pod} other {one}} of the same name} other {new {isPod, select, true {pods} other {ones}} of the same names}}.'
-      rollout: 'The {verb, select, restart {restart} undo {rollback} other {rollout}} replaced {replaced} with {isListed, select, true {{pods}} other {new ones}}.'
-      restarts: '{object} {count, plural, one {is still the same pod: the kubelet has restarted its {containers, plural, one {container} other {containers}}} other {are still the same pods: in each, the kubelet has restarted containers}} {restarts, plural, one {once} =2 {twice} other {# times}}.'
-      completions: '{object} {count, plural, one {is} other {are}} {status, select, Running {still} other {now}} {status}, {count, plural, one {} other {each }}with {after} completions.'
-      status: '{object} {count, plural, one {is} other {are}} {isBack, select, true {{isNoun, select, true {in } other {}}{status} again} other {now {isNoun, select, true {in } other {}}{status}}}.'
-      readiness: '{object} {count, plural, one {is} other {are}} {isReady, select, true {now Ready} other {still {isNoun, select, true {in } other {}}{status}, but no longer Ready}}.'
-      pods: '{object} {isBack, select, true {{count, plural, one {is} other {are}} back to} other {now {count, plural, one {has} other {have}}}} {desired, plural, =0 {0 pods} one {{ready} of # pod ready} other {{ready} of # pods ready}}.'
-      image: the image
-      cells: 'In {object}, {detail}.'
-      cell: '{detail} {change, select, removed {is gone} set {is now {after}} restored {is back to {after}} changed {went from {before} to {after}} other {has changed}}'
-      items: '{object} {isAdded, select, true {now} other {no longer}} {count, plural, one {has} other {have}} the {item}{items, plural, one {} other {s}} {detail}.'
-      endpoints: '{object} {change, select, replaced {now lists {pods} instead of {replaced}} removed {no longer lists {pods}} added {now also lists {pods}} ready {now marks {pods} as ready} unready {now marks {pods} as not ready} other {now lists {pods}}}.'
-      kept: '{object} kept {count, plural, one {its} other {their}} {ready, plural, one {pod} other {# pods}} throughout.'
-      stayed: '{object} {count, plural, other {stayed}} {isNoun, select, true {in } other {}}{status}.'
-      caught-up: '{subject} {count, plural, other {got}} the missed events on resuming.'
+      field: 'In {object}, {detail} goes from {before} to {after}.'
+      endpoints: '{object} {change, select, replaced {now lists {names} instead of {replaced}} removed {no longer lists {names}} added {now also lists {names}} ready {now marks {names} as ready} unready {now marks {names} as not ready} other {now lists {names}}}.'
       unchanged: No {kind} changed.
-      untouched: 'The {verb, select, patch {patch} label {label} annotate {annotation} cordon {cordon} taint {taint} last {last command} other {previous command}} changed no {kind}.'
+      untouched: 'The {verb, select, patch {patch} label {label} annotate {annotation} cordon {cordon} taint {taint} other {command}} changed no {kind}.'
     unwatched: This slide watches only {resources}.
     skipped: 'Not shown: other resources, and routine revisions in etcd.'
     resumed: '{subject} {count, plural, one {resumes} other {resume}} from {versions, plural, one {resourceVersion {resourceVersion}} other {their last resourceVersion}}. {hasEvents, select, true {The watch cache replays the missed events, in order.} other {No missed event matches.}}'
@@ -612,6 +593,7 @@ scene:
 
 # More captions are in talk/locales/.
   terms:
+    percent: '{percent, number}%'
     pods: '{count, number} pods'
     seconds: '{count, number} s'
     minutes: '{count, number} min'
@@ -705,6 +687,19 @@ scene:
     evict: '{actor} evicts {pods}.'
     stays: '{pods} {count, plural, one {stays, because it belongs} other {stay, because they belong}} to a DaemonSet.'
     budget: A disruption budget blocks the eviction of {pods}.
+    budget-needs: 'A disruption budget blocks the eviction of {pods}: it needs {needed, plural, one {# healthy pod} other {# healthy pods}} and has {healthy, number}.'
+    tolerates: '{pods} {count, plural, one {tolerates the taint and stays} other {tolerate the taint and stay}}.'
+    taint-effect: '{effect, select, PreferNoSchedule {New pods avoid it if they can, unless they tolerate it} NoSchedule {New pods must tolerate it, but running pods stay} other {Only pods that tolerate it can run there}}.'
+    running-stay: Running pods stay where they are.
+    gated: '{pods} {count, plural, one {is SchedulingGated: the scheduler ignores it until its} other {are SchedulingGated: the scheduler ignores them until their}} gates are removed.'
+    ungated: '{pods} {count, plural, one {loses its} other {lose their}} last scheduling gate.'
+    other-scheduler: '{pods} {count, plural, one {stays} other {stay}} Pending: schedulerName names a scheduler that doesn’t run.'
+    node-name: '{pods} {count, plural, one {sets nodeName, so it skips} other {set nodeName, so they skip}} the scheduler.'
+    still-waits: '{pods} still {count, plural, one {waits} other {wait}}.'
+    node-labelled: '{actor} labels {node} with {labels}.'
+    node-unlabelled: '{actor} removes {labels} from the labels of {node}.'
+    same-for-nodes: The same goes for {nodes}.
+    same-for-many: The same goes for {total, number} more nodes.
     preempt: The scheduler preempts {pods} to make room for a pod with a higher priority.
     toleration: '{delay} later, the toleration runs out and {pods} {count, plural, one {is} other {are}} evicted.'
     taint-evict: '{pods} {count, plural, one {is} other {are}} evicted because of a NoExecute taint.'
@@ -730,13 +725,25 @@ scene:
     errors: '{percent, number}% of visitors get an error.'
     shares: 'Visitors: {shares}.'
     share: '{percent, number}% {name}'
+    load: 'The pods of Deployment {name} get {cpus, plural, one {# CPU} other {# CPUs}} of work to share.'
+    load-ends: The load on Deployment {name} ends.
+    create-autoscaler: '{actor} creates an autoscaler for {kind} {name}: {minReplicas, number} to {maxReplicas, plural, one {# pod} other {# pods}}{goal, select, none {} other {, with a CPU target of {goal}}}.'
+    autoscale: 'CPU is at {usage} for a target of {goal}, so {actor} scales {name} from {from, number} to {desired, number}.'
+    autoscale-late: '{delay} later, CPU is at {usage}, so {actor} scales {name} from {from, number} to {desired, number}.'
+    autoscale-steps: 'In {steps, number} steps, {actor} scales {name} from {from, number} to {desired, number}.'
+    autoscale-last: '{actor} scales {name} to {desired, number}.'
+    autoscale-max: That is its maximum.
+    autoscale-limit: One step can add no more.
+    autoscaler-waits: 'CPU is at {usage} for a target of {goal}, but {actor} waits up to {delay} before it scales down.'
+    usage: 'The pods of {name} are at {usage} CPU, for a target of {goal}.'
+    usage-at-max: 'The pods of {name} stay at {usage} CPU for a target of {goal}: the autoscaler is at its maximum.'
     starting: '{pods} {count, plural, one {is} other {are}} starting.'
     placed: '{placements}.'
     placement: '{pods} {count, plural, one {runs} other {run}} on {node}'
     placed-many: '{pods} run on {nodes, plural, one {# node} other {# nodes}}.'
     rollout-complete-short: 'The rollout is complete.'
     undo-short: '{actor} rolls {kind} {name} back to an earlier template.'
-    node-joined: '{actor} adds {node} to the cluster.'
+    node-joined: '{node} joins the cluster.'
 scenes:
   scheduler-decision:
     captions:
@@ -760,47 +767,11 @@ scenes:
     captions:
       change: '{text}'
       decision: '{text}'
-    sentences: '{first} {rest}'
-    and: '{first} and {last}'
-    count:
-      pods: '{count, number} pods'
-      nodes: '{count, number} nodes'
     replacement: '{pod}, which replaces {replaced},'
     recreated: The new {pod}
     ungated: '{pod}, no longer gated,'
-    change:
-      start: '{count, plural, =0 {No pod runs} one {One pod runs} other {# pods run}} on {nodes, plural, one {the node} other {the # nodes}}{count, plural, =0 { yet} other {}}.'
-      none: No pod is added or removed, and no node changes.
-      pod-labels: The labels of {pods} change.
-      joined: '{nodes} {count, plural, one {joins} other {join}} the cluster{length, select, long {, and {count, plural, one {its kubelet starts} other {their kubelets start}}} other {}}.'
-      cordoned: '{nodes} {count, plural, one {is} other {are}} cordoned{length, select, long {: the scheduler places no new pods there, but running pods stay} other {}}.'
-      uncordoned: '{nodes} {count, plural, one {takes} other {take}} new pods again.{length, select, long { Running pods stay where they are.} other {}}'
-      tainted: '{nodes} {count, plural, one {gets} other {get}} the taint {text}{length, select, long {. {effect, select, PreferNoSchedule {New pods avoid it if they can, unless they tolerate it} NoSchedule {New pods must tolerate it, but running pods stay} other {Only pods that tolerate it can run there}}} other {:{effect}}}.'
-      untainted: '{nodes} {count, plural, one {loses} other {lose}} the taint {text}.{length, select, long { Running pods stay where they are.} other {}}'
-      labelled: '{nodes} {count, plural, one {gets} other {get}} the label {text}.'
-      unlabelled: '{nodes} {count, plural, one {loses} other {lose}} the label {text}.{length, select, long { Running pods stay where they are.} other {}}'
-      left:
-        deleted: '{pods} {count, plural, one {is} other {are}} deleted.'
-        surplus: The {owner} deletes {pods}.
-        unselected: '{owners, plural, one {The DaemonSet no longer selects {nodes}, and deletes} other {The DaemonSets no longer select {nodes}, and delete}} {pods}.'
-        drained: The drain evicts {pods}.
-        tainted: '{pods} {count, plural, one {doesn’t tolerate it and is} other {don’t tolerate it and are}} evicted.'
-        expired: '{pods} {count, plural, one {is} other {are}} evicted after {detail} s.'
-        preempted: '{detail} preempts {pods}.'
-        completed: '{pods} {count, plural, one {completes} other {complete}}.'
-        failed: '{pods} {count, plural, one {fails} other {fail}} on {node} ({detail}).'
-      stays:
-        tolerant: '{pods} {count, plural, one {tolerates it and stays} other {tolerate it and stay}}.'
-        daemon: '{pods} {count, plural, one {stays: it belongs to a DaemonSet} other {stay: they belong to DaemonSets}}.'
-      created: '{owner, select, none {{pods} {count, plural, one {is created, and has} other {are created, and have}} no node yet} other {The {owner} creates {pods}}}.'
-      field: '{count, plural, one {It} other {Each}} {field, select, labels {requires a node with {value}} tolerations {tolerates {value}} priority {has priority {value, number}} other {requests {value}}}.'
-      replaced: '{pods} {count, plural, one {is created as a replacement} other {are created as replacements}}.'
-      node-name: '{pods} {count, plural, one {sets nodeName, so it skips} other {set nodeName, so they skip}} the scheduler.'
-      gated: '{pods} {count, plural, one {is SchedulingGated: the scheduler ignores it until its} other {are SchedulingGated: the scheduler ignores them until their}} gates are removed.'
-      ungated: '{pods} {count, plural, one {loses its} other {lose their}} last scheduling gate.'
-      other-scheduler: '{pods} {count, plural, one {stays} other {stay}} Pending: schedulerName names a scheduler that doesn’t run.'
-      rollout: '{workload} rolls {direction, select, back {back to} other {out a new version,}} v{version}.'
-      waiting: '{pods} still {count, plural, one {waits} other {wait}}.'
+    version: v{version}
+    field: '{count, plural, one {{pods}} other {Each pod}} {field, select, labels {requires a node with {value}} tolerations {tolerates {value}} priority {has priority {value, number}} other {requests {value}}}.'
     decision:
       pending: '{count, plural, one {{subject} stays} other {{pods} stay}} Pending: {reasons}{policy, select, Never {, and preemptionPolicy: Never rules out preemption} other {}}.'
       still-pending: The scheduler retries {pods}, but {reasons}.
@@ -825,14 +796,8 @@ scenes:
       near: '{node} is now near a pod with {selector}'
       left: '{pods} {count, plural, one {has} other {have}} left {node}'
     outcome:
-      budget: 'A disruption budget keeps {pods} on {node}: {up, number} of {total, number} up, and it needs {needed, number}.'
-      stuck: '{pods} {count, plural, one {is} other {are}} in {reason}.'
       running: '{pods} {count, plural, one {keeps} other {keep}} running{cause, select, budget {: the drain was blocked} other {}}.'
-      evicted: '{cause, select, drained {The drain evicts} preempted {The scheduler preempts} other {The taint evicts}} {pods}.'
-      version: '{pods} {state, select, old {still } other {}}{count, plural, one {runs} other {run}} v{version}.'
-      rolled-out: 'The {direction, select, back {rollback} other {rollout}} is complete: {count, plural, one {the only {workload} pod now runs} =2 {both {workload} pods now run} other {all # {workload} pods now run}} v{version}.'
       placed: '{pods} goes to {node}.'
-      pending: '{pods} {count, plural, one {stays} other {stay}} Pending.'
       no-label: no node has {label}
     # In the Pending tray, or above the winner. Shorter wordings follow the fullest, each after " | ".
     note:
@@ -858,6 +823,7 @@ scenes:
       intolerant: '{pod} doesn’t tolerate it | not tolerated'
       closed: takes no new pods | no new pods
       removed: '{name} removed'
+      outage: '{outage, select, off {off} cut {cut off} notready {NotReady} other {deleted}}'
       alt:
         item: '{name}: {facts}.'
         cordoned: cordoned
@@ -891,7 +857,6 @@ scene-controls:
   refused: This field runs one kubectl write. For other commands, open the Terminal.
 scene-block:
   text: '{text}'
-  percent: '{percent, number}%'
   elapsed: after {duration}
   pending: no node yet
   endpoints: '{count, plural, =0 {no endpoints} one {# endpoint} other {# endpoints}}'
@@ -900,6 +865,8 @@ scene-block:
   node: '{node}: {state, select, notready {NotReady} off {off} cut {cut off} cordoned {cordoned} tainted {tainted} other {deleted}}'
   simplified: 'Simplified: visitors follow the Service’s endpoints at once. kube-proxy takes up to a second, so without a preStop hook, some requests fail when a pod stops.'
   card:
+    autoscaler: 'CPU {usage}, target {goal}'
+    bounds: '{minReplicas, number} to {maxReplicas, number} pods'
     ready: '{ready, number}/{desired, number} Ready'
     template: 'template: {image}'
     restarts: '{status}, {count, plural, one {# restart} other {# restarts}}'
@@ -926,6 +893,7 @@ scene-block:
     restarts: '{pod}: {count, plural, one {# restart} other {# restarts}}'
     terminating: terminating
     down: down with its node
+    load: 'load on {name}: {cpus, plural, one {# CPU} other {# CPUs}}'
 reading:
   title: '{title}: the article'
   contents: Contents

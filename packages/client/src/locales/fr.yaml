@@ -416,7 +416,7 @@ scene:
     refused: 'Le serveur d’API répond {status}{reason, select, Conflict { : l’objet a changé depuis sa lecture} other {}}. Sans révision, il n’y a pas d’événement.'
     failed: La commande échoue avant son écriture. Sans révision, il n’y a pas d’événement.
     unchanged: 'La requête ne change rien : le serveur d’API n’écrit rien dans etcd. Il n’y a ni révision ni événement.'
-    not-sent: kubectl n’envoie aucune écriture. Il n’y a ni révision ni événement.
+    not-sent: La commande n’écrit rien. Il n’y a ni révision ni événement.
     converted: '{subject} {count, plural, one {reçoit} other {reçoivent}} {type}, à cause du sélecteur.'
     offline: '{subject} {count, plural, one {est} other {sont}} hors ligne.'
     other-namespace: '{subject} {count, plural, one {suit} other {suivent}} un autre namespace.'
@@ -440,6 +440,9 @@ scene:
       sleep: '{seconds, plural, one {# seconde s’écoule} other {# secondes s’écoulent}}.'
       stop: '{target, select, scheduler {Le scheduler s’arrête} controllers {Les contrôleurs s’arrêtent} other {{target} s’arrête}}. Rien n’est écrit dans etcd, donc aucun client ne l’apprend.'
       start: '{target, select, scheduler {Le scheduler démarre et relit} controllers {Les contrôleurs démarrent et relisent} other {{target} démarre, et son kubelet relit}} l’état actuel des objets.'
+      cut: '{target} est coupé du serveur d’API. Rien n’est écrit dans etcd, donc aucun client ne l’apprend.'
+      heal: '{target} joint de nouveau le serveur d’API, et son kubelet rattrape son retard.'
+      other: La commande n’écrit rien dans etcd, donc aucun client ne l’apprend.
       stop-server: Le serveur d’API s’arrête, ce qui ferme tous les watches.
       start-server: Le serveur d’API redémarre avec un watch cache neuf, sans aucun événement passé.
       exec: La commande s’exécute dans le conteneur. Rien n’est écrit dans etcd, donc aucun client ne l’apprend.
@@ -451,10 +454,9 @@ scene:
       provisioner: 'le provisionneur{count, plural, one {, donc le PersistentVolumeClaim reste sans volume} other {}}'
       election: 'l’élection du leader{count, plural, one {, donc le scheduler et les contrôleurs n’ont pas de Lease} other {}}'
       cloud: 'le load balancer{count, plural, one {, donc le Service n’a pas d’IP externe} other {}}'
-      metrics: 'les métriques{count, plural, one {, donc l’autoscaler n’applique que ses bornes} other {}}'
+      metrics: 'les métriques hors CPU{count, plural, one {, donc l’autoscaler n’applique que ses bornes} other {}}'
       admission: 'une partie de l’admission du kubelet{count, plural, one {, donc un pod reste Pending} other {}}'
     received: '{subject} {count, plural, one {reçoit} other {reçoivent}} {type}.'
-    quoted-error: '{status} : « {error} ». Ni révision ni événement.'
     expired: '{subject} {count, plural, one {demande} other {demandent}} les événements après {revision}. Le nouveau watch cache ne remonte pas si loin : 410 Gone.'
     relisted: 'Les événements après {revision} sont perdus : {first} et {last}.'
     relist:
@@ -465,34 +467,13 @@ scene:
       unchanged: 'ne {count, plural, one {trouve} other {trouvent}} aucun changement'
     outcomes:
       objects: '{count, number} objet{count, plural, one {} other {s}}'
-      counted: 'Le contrôleur a compté {current, plural, one {# pod} other {# pods}} sur {desired} : il {action}.'
-      surplus: 'Le contrôleur a compté {current, plural, one {# pod} other {# pods}} au lieu de {desired} : il {action}.'
+      counted: 'Le contrôleur compte {current, plural, one {# pod} other {# pods}} sur {desired} : il crée {objects}.'
+      surplus: 'Le contrôleur compte {current, plural, one {# pod} other {# pods}} au lieu de {desired} : il supprime {objects}.'
       named: '{capitalized, select, other {}}{position, select, first {L} other {l}}{count, plural, one {{isVowel, select, true {’} other {e }}} other {es }}{objects}'
-      recovered: '{object} {count, plural, one {est passé} other {sont passés}} de {before} à Running.'
-      acted: '{writer} {action}.'
-      started: 'a créé {pods}{status, select, none {} Completed {, qui {count, plural, one {a} other {ont}} terminé} other {, qui {count, plural, one {est} other {sont}} {isNoun, select, true {en } other {}}{status}{node, select, none {} other { sur {node}}}}}'
-      replaced: a créé {pods} pour remplacer {replaced}
-      deleted: a supprimé {pods}
-      terminated: 'a supprimé {pods}, {count, plural, one {resté Terminating jusqu’à son} other {restés Terminating jusqu’à leur}} arrêt par le kubelet'
-      held: '{object} {count, plural, one {doit} other {doivent}} disparaître, mais un finalizer {count, plural, one {le} other {les}} retient dans etcd.'
-      gone: '{object} {count, plural, one {a} other {ont}} disparu d’etcd.'
-      same-name: '{writer} a remplacé {pods} par {count, plural, one {un {isPod, select, true {nouveau pod} other {nouvel objet}} du même nom} other {de nouveaux {isPod, select, true {pods} other {objets}} de mêmes noms}}.'
-      rollout: 'Le {verb, select, restart {redémarrage} undo {retour arrière} other {rollout}} a remplacé {replaced} par {isListed, select, true {{pods}} other {de nouveaux}}.'
-      restarts: '{object} {count, plural, one {est toujours le même : le kubelet a redémarré {containers, plural, one {son conteneur} other {ses conteneurs}}} other {sont toujours les mêmes : dans chacun, le kubelet a redémarré un conteneur}} {restarts, plural, one {une} other {#}} fois.'
-      completions: '{object} {count, plural, one {est} other {sont}} {status, select, Running {toujours } other {}}{status}, {count, plural, one {} other {chacun }}avec {after} réussites.'
-      status: '{object} {count, plural, one {est} other {sont}} {isBack, select, true {de nouveau} other {maintenant}} {isNoun, select, true {en } other {}}{status}.'
-      readiness: '{object} {count, plural, one {est} other {sont}} {isReady, select, true {maintenant Ready} other {toujours {isNoun, select, true {en } other {}}{status}, mais {count, plural, one {n’est} other {ne sont}} plus Ready}}.'
-      pods: '{object} {isBack, select, true {{count, plural, one {est revenu} other {sont revenus}} à} other {{count, plural, one {a} other {ont}} maintenant}} {desired, plural, =0 {0 pod} other {{ready, plural, one {# pod prêt} other {# pods prêts}} sur {desired}}}.'
-      image: l’image
-      cells: 'Dans {object}, {detail}.'
-      cell: '{detail} {change, select, removed {a disparu} set {passe à {after}} restored {revient à {after}} changed {passe de {before} à {after}} other {a changé}}'
-      items: '{object} {isAdded, select, true {{count, plural, one {porte} other {portent}} maintenant} other {ne {count, plural, one {porte} other {portent}} plus}} {items, plural, one {le {item}} other {les {item}s}} {detail}.'
-      endpoints: '{object} {change, select, replaced {liste maintenant {pods} au lieu de {replaced}} removed {ne liste plus {pods}} added {liste maintenant aussi {pods}} ready {marque maintenant {pods} comme Ready} unready {marque maintenant {pods} comme non Ready} other {liste maintenant {pods}}}.'
-      kept: '{object} {count, plural, one {a} other {ont}} gardé {ready, plural, one {{count, plural, one {son} other {leur}} pod} other {{count, plural, one {ses} other {leurs}} # pods}} tout du long.'
-      stayed: '{object} {count, plural, one {est resté} other {sont restés}} {isNoun, select, true {en } other {}}{status}.'
-      caught-up: '{subject} {count, plural, one {a} other {ont}} reçu les événements manqués.'
+      field: 'Dans {object}, {detail} passe de {before} à {after}.'
+      endpoints: '{object} {change, select, replaced {liste maintenant {names} au lieu de {replaced}} removed {ne liste plus {names}} added {liste maintenant aussi {names}} ready {marque maintenant {names} comme Ready} unready {marque maintenant {names} comme non Ready} other {liste maintenant {names}}}.'
       unchanged: 'Aucun {kind, select, pod {pod} Node {nœud} other {objet {kind}}} n’a changé.'
-      untouched: '{verb, select, patch {Le patch} label {Le label} annotate {L’annotation} cordon {Le cordon} taint {Le taint} last {La dernière commande} other {La commande précédente}} n’a changé aucun {kind, select, pod {pod} Node {nœud} other {objet {kind}}}.'
+      untouched: '{verb, select, patch {Le patch} label {Le label} annotate {L’annotation} cordon {Le cordon} taint {Le taint} other {La commande}} n’a changé aucun {kind, select, pod {pod} Node {nœud} other {objet {kind}}}.'
     unwatched: Cette diapositive ne suit que les {resources}.
     skipped: 'Non affichées : les autres ressources et les révisions de routine dans etcd.'
     resumed: '{subject} {count, plural, one {reprend} other {reprennent}} à {versions, plural, one {la resourceVersion {resourceVersion}} other {leur dernière resourceVersion}}. {hasEvents, select, true {Le watch cache rejoue les événements manqués, dans l’ordre.} other {Aucun événement manqué ne correspond.}}'
@@ -605,6 +586,7 @@ scene:
 
 # More captions are in talk/locales/.
   terms:
+    percent: '{percent, number} %'
     pods: '{count, number} pods'
     seconds: '{count, number} s'
     minutes: '{count, number} min'
@@ -698,6 +680,19 @@ scene:
     evict: '{actor} évince {pods}.'
     stays: '{pods} {count, plural, one {reste, car il appartient} other {restent, car ils appartiennent}} à un DaemonSet.'
     budget: Un budget de perturbation bloque l’éviction pour {pods}.
+    budget-needs: 'Un budget retient {pods} : il exige {needed, plural, one {# pod prêt} other {# pods prêts}} et en a {healthy, number}.'
+    tolerates: '{pods} {count, plural, one {tolère le taint et reste} other {tolèrent le taint et restent}}.'
+    taint-effect: '{effect, select, PreferNoSchedule {Les nouveaux pods l’évitent si possible, sauf s’ils le tolèrent} NoSchedule {Les nouveaux pods doivent le tolérer, mais ceux qui tournent restent} other {Seuls les pods qui le tolèrent peuvent y tourner}}.'
+    running-stay: Les pods qui tournent restent où ils sont.
+    gated: '{pods} {count, plural, one {est SchedulingGated : le scheduler l’ignore jusqu’au retrait de ses} other {sont SchedulingGated : le scheduler les ignore jusqu’au retrait de leurs}} gates.'
+    ungated: '{pods} {count, plural, one {perd sa} other {perdent leur}} dernière scheduling gate.'
+    other-scheduler: '{pods} {count, plural, one {reste} other {restent}} Pending : schedulerName désigne un scheduler absent.'
+    node-name: '{pods} {count, plural, one {fixe nodeName, et contourne} other {fixent nodeName, et contournent}} donc le scheduler.'
+    still-waits: '{pods} {count, plural, one {attend} other {attendent}} toujours.'
+    node-labelled: '{actor} pose le label {labels} sur {node}.'
+    node-unlabelled: '{actor} retire le label {labels} de {node}.'
+    same-for-nodes: De même pour {nodes}.
+    same-for-many: De même pour {total, number} autres nœuds.
     preempt: Le scheduler préempte {pods} pour faire place à un pod plus prioritaire.
     toleration: '{delay} plus tard, la tolérance expire et {pods} {count, plural, one {est évincé} other {sont évincés}}.'
     taint-evict: '{pods} {count, plural, one {est évincé} other {sont évincés}} à cause d’un taint NoExecute.'
@@ -723,13 +718,25 @@ scene:
     errors: '{percent, number} % des visiteurs reçoivent une erreur.'
     shares: 'Visiteurs : {shares}.'
     share: '{percent, number} % vers {name}'
+    load: 'Les pods du Deployment {name} se partagent une charge de {cpus, number} CPU.'
+    load-ends: La charge du Deployment {name} cesse.
+    create-autoscaler: '{actor} crée un HPA pour le {kind} {name} : de {minReplicas, number} à {maxReplicas, plural, one {# pod} other {# pods}}{goal, select, none {} other {, avec une cible CPU de {goal}}}.'
+    autoscale: 'CPU à {usage}, cible à {goal} : {actor} passe {name} de {from, number} à {desired, number}.'
+    autoscale-late: '{delay} plus tard, CPU à {usage} : {actor} passe {name} de {from, number} à {desired, number}.'
+    autoscale-steps: 'En {steps, number} étapes, {actor} passe {name} de {from, number} à {desired, number}.'
+    autoscale-last: '{actor} passe {name} à {desired, number}.'
+    autoscale-max: C’est son maximum.
+    autoscale-limit: Une étape ne permet pas plus.
+    autoscaler-waits: 'CPU à {usage}, cible à {goal}, mais {actor} attend jusqu’à {delay} avant de réduire.'
+    usage: 'Les pods de {name} sont à {usage} de CPU, pour une cible de {goal}.'
+    usage-at-max: 'Les pods de {name} restent à {usage} de CPU, pour une cible de {goal} : le HPA est à son maximum.'
     starting: '{pods} {count, plural, one {démarre} other {démarrent}}.'
     placed: '{placements}.'
     placement: '{pods} {count, plural, one {tourne} other {tournent}} sur {node}'
     placed-many: '{pods} tournent sur {nodes, plural, one {# nœud} other {# nœuds}}.'
     rollout-complete-short: 'La mise à jour est terminée.'
     undo-short: '{actor} ramène le {kind} {name} à un modèle antérieur.'
-    node-joined: '{actor} ajoute {node} au cluster.'
+    node-joined: '{node} rejoint le cluster.'
 scenes:
   scheduler-decision:
     captions:
@@ -752,47 +759,11 @@ scenes:
     captions:
       change: '{text}'
       decision: '{text}'
-    sentences: '{first} {rest}'
-    and: '{first} et {last}'
-    count:
-      pods: '{count, number} pods'
-      nodes: '{count, number} nœuds'
     replacement: '{pod}, qui remplace {replaced},'
     recreated: Le nouveau {pod}
     ungated: '{pod}, libéré de ses gates,'
-    change:
-      start: '{count, plural, =0 {Aucun pod ne tourne encore} one {Un pod tourne} other {# pods tournent}} sur {nodes, plural, one {le nœud} other {les # nœuds}}.'
-      none: Aucun pod n’est ajouté ni supprimé, et aucun nœud ne change.
-      pod-labels: Les labels de {pods} changent.
-      joined: '{nodes} {count, plural, one {rejoint} other {rejoignent}} le cluster{length, select, long {, et {count, plural, one {son kubelet démarre} other {leurs kubelets démarrent}}} other {}}.'
-      cordoned: '{nodes} {count, plural, one {est fermé} other {sont fermés}}{length, select, long { (cordon) : le scheduler n’y place plus de pod, mais ceux qui y tournent restent} other {}}.'
-      uncordoned: '{nodes} {count, plural, one {accepte} other {acceptent}} de nouveau des pods.{length, select, long { Ceux qui tournent restent où ils sont.} other {}}'
-      tainted: '{nodes} {count, plural, one {reçoit} other {reçoivent}} le taint {text}{length, select, long {. {effect, select, PreferNoSchedule {Les nouveaux pods l’évitent si possible, sauf s’ils le tolèrent} NoSchedule {Les nouveaux pods doivent le tolérer, mais ceux qui tournent restent} other {Seuls les pods qui le tolèrent peuvent y tourner}}} other {:{effect}}}.'
-      untainted: '{nodes} {count, plural, one {perd} other {perdent}} le taint {text}.{length, select, long { Les pods qui tournent restent où ils sont.} other {}}'
-      labelled: '{nodes} {count, plural, one {reçoit} other {reçoivent}} le label {text}.'
-      unlabelled: '{nodes} {count, plural, one {perd} other {perdent}} le label {text}.{length, select, long { Les pods qui tournent restent où ils sont.} other {}}'
-      left:
-        deleted: '{pods} {count, plural, one {est supprimé} other {sont supprimés}}.'
-        surplus: Le {owner} supprime {pods}.
-        unselected: '{owners, plural, one {Le DaemonSet ne cible plus {nodes}, et supprime} other {Les DaemonSets ne ciblent plus {nodes}, et suppriment}} {pods}.'
-        drained: Le drain évince {pods}.
-        tainted: '{pods} {count, plural, one {est évincé} other {sont évincés}}.'
-        expired: '{pods} {count, plural, one {est évincé} other {sont évincés}} après {detail} s.'
-        preempted: '{detail} préempte {pods}.'
-        completed: '{pods} {count, plural, one {se termine} other {se terminent}}.'
-        failed: '{pods} {count, plural, one {échoue} other {échouent}} sur {node} ({detail}).'
-      stays:
-        tolerant: '{pods} {count, plural, one {le tolère et reste} other {le tolèrent et restent}}.'
-        daemon: '{pods} {count, plural, one {reste : il appartient à un DaemonSet} other {restent : ils appartiennent à des DaemonSets}}.'
-      created: '{owner, select, none {{pods} {count, plural, one {est créé, et n’a} other {sont créés, et n’ont}} pas encore de nœud} other {Le {owner} crée {pods}}}.'
-      field: '{count, plural, one {Il} other {Chacun}} {field, select, labels {exige un nœud avec {value}} tolerations {tolère {value}} priority {a la priorité {value, number}} other {demande {value}}}.'
-      replaced: '{pods} {count, plural, one {est créé} other {sont créés}} en remplacement.'
-      node-name: '{pods} {count, plural, one {fixe nodeName, et contourne} other {fixent nodeName, et contournent}} donc le scheduler.'
-      gated: '{pods} {count, plural, one {est SchedulingGated : le scheduler l’ignore jusqu’au retrait de ses} other {sont SchedulingGated : le scheduler les ignore jusqu’au retrait de leurs}} gates.'
-      ungated: '{pods} {count, plural, one {perd sa} other {perdent leur}} dernière scheduling gate.'
-      other-scheduler: '{pods} {count, plural, one {reste} other {restent}} Pending : schedulerName désigne un scheduler absent.'
-      rollout: '{workload} {direction, select, back {revient à la} other {passe à une nouvelle version,}} v{version}.'
-      waiting: '{pods} {count, plural, one {attend} other {attendent}} toujours.'
+    version: v{version}
+    field: '{count, plural, one {{pods}} other {Chaque pod}} {field, select, labels {exige un nœud avec {value}} tolerations {tolère {value}} priority {a la priorité {value, number}} other {demande {value}}}.'
     decision:
       pending: '{count, plural, one {{subject} reste} other {{pods} restent}} Pending : {reasons}{policy, select, Never {, et la preemptionPolicy (Never) exclut la préemption} other {}}.'
       still-pending: 'Le scheduler réessaie {pods}, en vain : {reasons}.'
@@ -817,14 +788,8 @@ scenes:
       near: '{node} est maintenant près d’un pod {selector}'
       left: '{pods} {count, plural, one {a} other {ont}} quitté {node}'
     outcome:
-      budget: 'Un budget retient {pods} sur {node} : {up, plural, one {# prêt} other {# prêts}} sur {total, number}, il en faut {needed, number}.'
-      stuck: '{pods} {count, plural, one {est} other {sont}} en {reason}.'
       running: '{pods} {count, plural, one {tourne} other {tournent}} toujours{cause, select, budget { : le drain a été bloqué} other {}}.'
-      evicted: '{cause, select, drained {Le drain évince} preempted {Le scheduler préempte} other {Le taint évince}} {pods}.'
-      version: '{pods} {count, plural, one {est} other {sont}} {state, select, old {encore } other {}}en v{version}.'
-      rolled-out: '{direction, select, back {Rollback} other {Rollout}} terminé : {count, plural, one {le seul pod {workload} est} other {les # pods {workload} sont}} maintenant en v{version}.'
       placed: '{pods} va sur {node}.'
-      pending: '{pods} {count, plural, one {reste} other {restent}} Pending.'
       no-label: aucun nœud n’a {label}
     note:
       preempted: a préempté {pods} | après préemption
@@ -848,6 +813,7 @@ scenes:
       intolerant: '{pod} ne le tolère pas | non toléré'
       closed: refuse les nouveaux pods | refusé
       removed: '{name} retiré'
+      outage: '{outage, select, off {éteint} cut {isolé} notready {NotReady} other {supprimé}}'
       alt:
         item: '{name} : {facts}.'
         cordoned: fermé (cordon)
@@ -881,7 +847,6 @@ scene-controls:
   refused: Ce champ exécute une écriture kubectl. Pour les autres commandes, ouvrez le Terminal.
 scene-block:
   text: '{text}'
-  percent: '{percent, number} %'
   elapsed: après {duration}
   pending: sans nœud
   endpoints: '{count, plural, =0 {aucun endpoint} one {# endpoint} other {# endpoints}}'
@@ -890,6 +855,8 @@ scene-block:
   node: '{node} : {state, select, notready {NotReady} off {éteint} cut {isolé} cordoned {cordon} tainted {taint} other {supprimé}}'
   simplified: 'Simplifié : les visiteurs suivent aussitôt les endpoints du Service. kube-proxy met jusqu’à une seconde : sans hook preStop, des requêtes échouent à l’arrêt d’un pod.'
   card:
+    autoscaler: 'CPU {usage}, cible {goal}'
+    bounds: '{minReplicas, number} à {maxReplicas, number} pods'
     ready: '{ready, number}/{desired, number} Ready'
     template: 'modèle : {image}'
     restarts: '{status}, {count, plural, one {# redémarrage} other {# redémarrages}}'
@@ -916,6 +883,7 @@ scene-block:
     restarts: '{pod} : {count, plural, one {# redémarrage} other {# redémarrages}}'
     terminating: en cours d’arrêt
     down: éteint avec son nœud
+    load: 'charge de {name} : {cpus, number} CPU'
 reading:
   title: '{title} : l’article'
   contents: Sommaire

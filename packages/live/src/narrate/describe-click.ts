@@ -4,6 +4,13 @@ import type { ApiWrite, CommandRecord } from '../record/recording.ts'
 import type { ClickContext, Statement } from './statement.ts'
 import { resourceTypes } from '#cluster/apiserver'
 import { countReadyPods, getErrorRate, getRootId } from '../record/cluster-state.ts'
+import {
+  describeNodeLabels,
+  describeRunningPods,
+  describeUnscheduledPods,
+  mergeNodeStatements,
+} from './describe-node-rules.ts'
+import { describeAutoscaling, describeUsage } from './describe-autoscaling.ts'
 import { describePodReports } from './describe-pod-reports.ts'
 import { describeBlockedEvictions, describePodTurnover } from './describe-pod-turnover.ts'
 import { describeScheduling } from './describe-scheduling.ts'
@@ -17,6 +24,8 @@ import {
 } from './describe-workloads.ts'
 import { createStatement, describeAll, findPodChanges, getLabels } from './statement.ts'
 
+/** What surrounds the cause in an autoscaler's warning, and would leave it no room. */
+const RE_METRIC_DETAILS = /^failed to get cpu \w+: (?:unable to get metrics for resource cpu: )?| of Pod \S+$/g
 const RE_EXEC = /^(?:kubectl|k) exec (?:-\w+ )*(?:pods?\/)?([\w.-]+) (?:[^|;&]* )?-- (\S+)/
 
 /** The pods of a DaemonSet tolerate a cordon. A drain has its own statement about them. */
@@ -35,11 +44,13 @@ function describeNodes({ before, after, changes, record }: ClickContext): Statem
       const state = after.switches[node]
       if (/^(?:controllers|scheduler|api-server)$/.test(node))
         return [createStatement(0, 'switch-component', { component: node.replace('-', ''), state })]
-      const isUnnoticed = state !== 'on' && now?.isReady
+      if (!before.switches[node]) return [createStatement(0, 'node-joined', { node })]
+
+      const isUnnoticed = state !== 'on' && now?.isReady && after.switches['api-server'] === 'on'
       const key = state === 'on' && before.switches[node] === 'cut' ? 'node-healed' : `node-${state}`
       return [createStatement(0, key, { node }), ...(isUnnoticed ? [createStatement(2, 'still-ready', { node })] : [])]
     }
-    if (type === 'node-ready') return [createStatement(0, type, { node })]
+    if (type === 'node-ready') return [createStatement(old ? 0 : 3, type, { node })]
     if (type === 'node-lost') {
       return write?.by === 'node-controller'
         ? [createStatement(0, type, { node, delay: write.time - before.time })]
@@ -79,7 +90,13 @@ function describeOtherWrites({ before, after, changes, record, getLabel }: Click
       const kind = resourceTypes.find(type => type.resource === resource)?.kind
       const action = verb === 'create' || verb === 'delete' ? verb : !isNoOp && update
       const podId = kind === 'Pod' && Object.keys(after.pods).find(id => after.pods[id]?.name === name)
-      if (!kind || !action) return []
+      // These have statements of their own.
+      const isNodeChange =
+        kind === 'Node' &&
+        (before.switches[name] !== after.switches[name] ||
+          (String(before.nodes[name]?.labels) !== String(after.nodes[name]?.labels) && verb === 'patch'))
+      const isUngated = podId && before.pods[podId]?.waitsFor !== after.pods[podId]?.waitsFor
+      if (!kind || !action || isNodeChange || isUngated) return []
       return [
         createStatement(changes.length > 0 ? 2 : 0, `${action}-object`, {
           actor: 'kubectl',
@@ -97,6 +114,11 @@ function describeWarnings({ after, changes, getLabel }: ClickContext): Statement
   return [...onePerReason.values()].map(({ kind, uid, name, reason, message }) => {
     const refusal = reason === 'FailedCreate' && /is forbidden: (.*?)(?:, requested:.*)?$/.exec(message)?.[1]
     if (refusal) return createStatement(0, 'refused', { actor: `${kind.toLowerCase()}-controller`, message: refusal })
+    if (after.autoscalers[uid]) {
+      const cause = `${message.replace(RE_METRIC_DETAILS, '')}.`
+      return createStatement(0, 'warning', { object: `HPA ${name}`, reason, message: cause })
+    }
+
     const object = after.pods[uid] ? getLabel(uid) : after.workloads[uid]?.owner ? kind : `${kind} ${name}`
     return createStatement(0, 'warning', { object, reason, message })
   })
@@ -156,6 +178,7 @@ function describeChanges(context: ClickContext): Statement[] {
   )
   const isByUser = ({ params }: Statement) => params.actor === 'kubectl'
   const decisions = [
+    ...describeAutoscaling(context),
     ...describeWorkloadChanges(context),
     ...describeReplicaSets(context),
     // The picture shows which pods a round of a rollout replaces.
@@ -164,19 +187,21 @@ function describeChanges(context: ClickContext): Statement[] {
   const gone = findPodChanges(context, 'pod-gone').filter(({ pod }) => pod.status === 'terminating')
   const isOnlyCleanup = changes.every(({ type }) => type === 'pod-gone' || type === 'endpoint-removed')
   return [
-    ...describeNodes(context),
+    ...mergeNodeStatements([...describeNodes(context), ...describeNodeLabels(context)]),
     ...decisions.filter(isByUser),
     ...describeBlockedEvictions(context),
     ...describeOtherWrites(context),
     ...describePodReports(context),
     ...(isOnlyCleanup && !isRollout ? describeAll(gone, 0, 'gone') : []),
     ...decisions.filter(statement => !isByUser(statement)),
+    ...describeRunningPods(context),
+    ...describeUnscheduledPods(context),
     ...describeFinalizedWorkloads(context),
     ...describeScheduling(context).filter(({ priority }) => !(isRound || context.isMerged) || priority === 0),
     ...describeWarnings(context),
     ...describeResults(context),
     ...describeVisitors(context, isRollout && !isOnlyCleanup),
-    ...(isLast ? describeOutcome(context) : []),
+    ...(isLast ? [...describeUsage(context), ...describeOutcome(context)] : []),
   ]
 }
 

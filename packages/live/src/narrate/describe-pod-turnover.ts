@@ -6,6 +6,7 @@ import { createStatement, describeAll, describeGroups, findPodChanges, getLabels
 const MAX_LISTED_ACTIONS = 5
 /** Shorter waits are ordinary latency. */
 const MIN_DELAY_MS = 5_000
+const RE_BUDGET_NEEDS = /needs (\d+) healthy pods and has (\d+)/
 const RE_ORDINAL = /\d+$/
 
 /** Why a controller creates a pod now. */
@@ -41,7 +42,17 @@ export function describeBlockedEvictions({ after, record, isFirst, getLabel }: C
   const pods = Object.entries(after.pods)
     .filter(([, pod]) => pod.status !== 'terminating' && isRefused(pod))
     .map(([id]) => getLabel(id))
-  return pods.length > 0 ? [createStatement(0, 'budget', { pods })] : []
+  if (pods.length === 0) return []
+
+  // With several budgets, no pair of numbers is true of all the pods.
+  const causes = new Map(
+    record.requests.filter(({ resource }) => resource === 'pods/eviction').map(({ name, cause }) => [name, cause]),
+  )
+  const [cause = '', ...others] = new Set([...causes.values()].filter(Boolean))
+  const [, needed, healthy] = (others.length === 0 && RE_BUDGET_NEEDS.exec(cause)) || []
+  if (!needed) return [createStatement(0, 'budget', { pods })]
+
+  return [createStatement(0, 'budget-needs', { pods, needed: Number(needed), healthy: Number(healthy) })]
 }
 
 function describeAlternation(changes: PodChange[]): Statement | undefined {
@@ -79,9 +90,16 @@ function describeDeletions(context: ClickContext): Statement[] {
 
   return describeGroups(
     deleted,
-    ({ write }) => [write?.by, write?.resource],
+    change => [change.write?.by, change.write?.resource, findTolerationSeconds(change, context)],
     (first, _, group) => describeDeletion(first, group, context),
   )
+}
+
+/** How long a pod has stayed under a taint that the command has added. 0 if it left at once. */
+function findTolerationSeconds({ pod, time, write }: PodChange, { record }: ClickContext): number {
+  const taint = record.facts.find(({ type, id }) => type === 'node-tainted' && id === pod.node)
+  const delay = taint && write?.by === 'taint-eviction-controller' ? time - taint.time : 0
+  return delay > MIN_DELAY_MS ? Math.round(delay / 1_000) : 0
 }
 
 function describeDeletion(
@@ -108,13 +126,15 @@ function describeDeletion(
   return createStatement(0, 'delete', { actor, pods })
 }
 
-function describeTaintEviction(group: PodChange[], time: number, { before }: ClickContext): Statement {
+function describeTaintEviction(group: PodChange[], time: number, context: ClickContext): Statement {
+  const { before } = context
   const pods = getLabels(group)
   const delay = time - before.time
 
   // Pods tolerate a lost node for a while, which explains the wait.
   const wereOnLostNodes = group.every(({ pod }) => before.nodes[pod.node ?? '']?.isReady === false)
-  if (wereOnLostNodes && delay > MIN_DELAY_MS) return createStatement(0, 'toleration', { pods, delay })
+  const hasWaited = wereOnLostNodes || findTolerationSeconds(group[0]!, context) > 0
+  if (hasWaited && delay > MIN_DELAY_MS) return createStatement(0, 'toleration', { pods, delay })
   return createStatement(0, 'taint-evict', { pods })
 }
 

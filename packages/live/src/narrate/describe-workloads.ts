@@ -2,6 +2,7 @@
 import type { ClusterState } from '../record/cluster-state.ts'
 import type { ClickChange, ClickContext, Statement } from './statement.ts'
 import { countReadyPods, findReplicaSets, getRootId, listPodsOf } from '../record/cluster-state.ts'
+import { isAutoscaled } from './describe-autoscaling.ts'
 import { createStatement, explainOnce } from './statement.ts'
 
 const sumDesired = ({ workloads }: ClusterState, ids: readonly string[]) =>
@@ -15,7 +16,7 @@ export function describeWorkloadChanges({ before, after, changes, record }: Clic
   return changes.flatMap((change): Statement[] => {
     const [old, now] = [before.workloads[change.id], after.workloads[change.id]]
     const workload = now ?? old
-    if (!workload || !change.write || isByDeploymentController(change)) return []
+    if (!workload || !change.write || isByDeploymentController(change) || isAutoscaled(change)) return []
     const { kind, name, desired, image, schedule } = workload
     const params = { actor: change.write.by, kind, name }
     switch (change.type) {
@@ -95,7 +96,9 @@ export function describeReplicaSets(context: ClickContext): Statement[] {
     const [upBefore, downBefore] = [sumDesired(before, [current]), sumDesired(before, old)]
     if (downBefore === 0 && down === 0) {
       if (!before.workloads[current]) return [createStatement(1, 'create-replicaset')]
-      return up === upBefore ? [] : [createStatement(1, 'scale-replicaset', { desired: up })]
+      // An autoscaler's measurement and the pods need the room.
+      const isImplied = up === upBefore || context.changes.some(isAutoscaled)
+      return isImplied ? [] : [createStatement(1, 'scale-replicaset', { desired: up })]
     }
     if (up < upBefore || down > downBefore) return [createStatement(0, 'rollout-share', { up, down })]
     const params = {
@@ -129,6 +132,15 @@ export function describeResults({ after, changes }: ClickContext): Statement[] {
   })
 }
 
+/** A StatefulSet or a DaemonSet rolls out without ReplicaSets. */
+function hasReplacedAllPods(id: string, { after, record }: ClickContext): boolean {
+  const hasNewTemplate = record.facts.some(fact => fact.id === id && fact.type === 'workload-template')
+  const pods = Object.entries(after.pods).filter(([, { owner }]) => owner === id)
+  const areAllNew = pods.every(([uid, { status }]) => !record.states[0].pods[uid] && status === 'ready')
+
+  return hasNewTemplate && areAllNew && pods.length > 0 && pods.length === after.workloads[id]?.desired
+}
+
 /** How the workloads that the command affected stand at its end. */
 export function describeOutcome(context: ClickContext): Statement[] {
   const { after, record } = context
@@ -156,6 +168,7 @@ export function describeOutcome(context: ClickContext): Statement[] {
         // After an undo, the emptied ReplicaSet is the newer one.
         ...(start.workloads[current] ? [] : explainOnce(context, 'rollback', createStatement(2, 'rollback'))),
       ]
+    if (hasReplacedAllPods(id, context)) return [createStatement(0, 'rollout-complete', { name, desired, image })]
     if (isRollout && oldReady > 0) return [createStatement(1, 'rollout-unfinished', { name, ready: oldReady })]
     return [createStatement(3, 'tally', { kind, name, ready, desired })]
   })

@@ -5,7 +5,7 @@ import type { Statement, StatementParam } from './statement.ts'
 export type IsPublic = (text: string, param: string) => boolean
 
 /** The narrator or the picture chooses these words. Any other text can come from a manifest. */
-const OWN_PARAMS = new Set(['actor', 'pods', 'component', 'state', 'target', 'except'])
+const OWN_PARAMS = new Set(['actor', 'pods', 'component', 'state', 'target', 'except', 'usage'])
 
 /** What says the same without one parameter, by key. */
 const FALLBACKS: Readonly<Record<string, { key: string; without: string } | undefined>> = {

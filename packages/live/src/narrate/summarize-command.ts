@@ -12,7 +12,7 @@ const STEP_TOPICS: readonly Topic[] = ['limits', 'rollback']
 const RE_SUPERSEDED = /^(?:bind|bind-many|ready|more-ready|no-node|create-replicaset|scale-replicaset)$/
 const RE_REPORT =
   /^(?:(?:probe-)?(?:restart|unready)|initializing|cannot-start|(?:exit|fail)-[\w-]+|complete|unschedulable)$/
-const RE_OUTCOME = /^(?:tally|result|job-\w+|rollout-(?:complete|unfinished|paused)|then-fails)$/
+const RE_OUTCOME = /^(?:tally|usage|usage-at-max|result|job-\w+|rollout-(?:complete|unfinished|paused)|then-fails)$/
 /** The first match decides. Any other statement keeps its priority. */
 const PRIORITIES: readonly [key: RegExp, priority: number][] = [
   [/^(?:create|created|create-next|in-order|in-turns|rollout-(?:both|up|down))$/, 3],
@@ -48,7 +48,7 @@ function describePlacement(context: ClickContext, priority: number): Statement[]
 /** A pod that is bound but isn't Ready has no placement. */
 function describeWaitingPods(context: ClickContext): Statement[] {
   const created = findPodChanges(context, 'pod-created')
-  const waiting = created.filter(({ pod }) => pod.status === 'pending')
+  const waiting = created.filter(({ pod }) => pod.status === 'pending' && !pod.waitsFor)
   const starting = [...created, ...findPodChanges(context, 'pod-bound')].filter(({ pod }) => pod.status === 'starting')
 
   return [...describeAll(waiting, 0, 'unschedulable-short'), ...describeAll(starting, 1, 'starting')]

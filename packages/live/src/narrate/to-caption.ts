@@ -14,6 +14,13 @@ export function describeDuration(ms: number): Phrase {
   return createTerm('minutes', { count: Math.round(ms / 60_000) })
 }
 
+export const describePercent = (percent: number): Phrase => createTerm('percent', { percent })
+
+/** An autoscaler's target or measurement is a percentage, or else a quantity such as `200m`. */
+export function describeCpuUsage(usage: string): Text {
+  return usage.endsWith('%') ? describePercent(Number.parseInt(usage)) : usage
+}
+
 /** Labels a component, given its name in the trace. */
 export function labelActor(actor: string): Phrase {
   return createTerm('label', { id: actor.replaceAll('-', ''), name: actor })

@@ -32,6 +32,8 @@ export interface PodState {
   status: PodStatus
   /** Why it is unschedulable, can't start, crashed or failed, in the cluster's words. */
   reason?: string
+  /** Why the scheduler doesn't look at it. */
+  waitsFor?: 'gates' | 'other-scheduler'
   exitCode?: number
   restarts: number
   /** The kind of probe that made the kubelet kill a container since the last restart. */
@@ -74,6 +76,30 @@ export interface NodeState {
   labels: string[]
 }
 
+export interface LoadState {
+  /** The Deployment's. */
+  name: string
+  milliCpu: number
+}
+
+export interface AutoscalerState {
+  name: string
+  namespace?: string
+  target: { kind: string; name: string }
+  minReplicas: number
+  maxReplicas: number
+  /** The CPU usage that it aims for and that it last measured, as in `50%` or `200m`. Unset if it has other metrics. */
+  goal?: string
+  usage?: string
+  /** The replicas at its last measurement, and its decision. */
+  currentReplicas?: number
+  desiredReplicas?: number
+  /** Why it wants no more replicas, in its own words: `TooManyReplicas` or `ScaleUpLimit`. */
+  limit?: string
+  /** Its window for scaling down in ms, while only that window keeps it from doing so. */
+  wait?: number
+}
+
 export interface WarningEvent {
   kind: string
   /** UID and name of the object. */
@@ -91,12 +117,23 @@ export interface ClusterState {
   /** By UID, in order of creation. */
   workloads: Record<string, WorkloadState>
   pods: Record<string, PodState>
+  autoscalers: Record<string, AutoscalerState>
+  /** By namespace and name, without those of zero. */
+  loads: Record<string, LoadState>
   /** By object and reason. */
   warnings: Record<string, WarningEvent>
   /** The UIDs of each Service's ready pods, by its name. */
   services: Record<string, string[]>
   /** For each pod that the visitors' Service selects, whether it answers. Undefined without that Service. */
   endpoints?: Record<string, boolean>
+}
+
+const CONTROL_PLANE_SWITCHES = new Set(['controllers', 'scheduler', 'api-server'])
+
+/** Lists the machines, including those whose Node is deleted, and the Nodes without one. */
+export function listNodeNames({ switches, nodes }: ClusterState): string[] {
+  const machines = Object.keys(switches).filter(id => !CONTROL_PLANE_SWITCHES.has(id))
+  return [...new Set([...machines, ...Object.keys(nodes)])]
 }
 
 /** Returns the UID of the workload at the top of an ownership chain. */

@@ -7,9 +7,11 @@ export type ChangeType =
   /** A status means that the pod has just got it. A pod that vanishes at once is both `terminating` and `gone`. */
   | `pod-${'created' | 'bound' | 'restarted' | 'released' | 'gone' | PodStatus}`
   | `endpoint-${'added' | 'removed'}`
+  | 'load-set'
+  | `autoscaler-${'created' | 'waiting'}`
   | 'warning'
 
-/** A difference between two states. `id` is the key in the state's nodes, workloads, pods, warnings or switches. */
+/** A difference between two states. `id` is the key in the state's nodes, workloads, pods or another of its records. */
 export interface Change {
   type: ChangeType
   id: string
@@ -17,7 +19,7 @@ export interface Change {
 
 /** Warning Events that only repeat what the status of a pod or node says. */
 const RE_REDUNDANT_WARNING =
-  /^(?:FailedScheduling|Unhealthy|BackOff|Failed|NodeNotReady|Rebooted|OutOf\w+|BackoffLimitExceeded|DeadlineExceeded|FailedToUpdateEndpoint\w*|FailedDaemonPod)$/
+  /^(?:FailedScheduling|Unhealthy|BackOff|Failed|NodeNotReady|Rebooted|OutOf\w+|BackoffLimitExceeded|DeadlineExceeded|FailedToUpdateEndpoint\w*|FailedDaemonPod|FailedComputeMetricsReplicas)$/
 
 const listIds = (...records: (object | undefined)[]) => [
   ...new Set(records.flatMap(record => Object.keys(record ?? {}))),
@@ -30,7 +32,7 @@ export function diffStates(before: ClusterState, after: ClusterState): Change[] 
     for (const [type, isMet] of Object.entries(conditions)) if (isMet) changes.push({ type: type as ChangeType, id })
   }
   for (const id of listIds(after.switches)) add(id, { switched: before.switches[id] !== after.switches[id] })
-  for (const id of listIds(before.nodes, after.nodes)) {
+  for (const id of listIds(before.nodes, after.nodes).filter(id => before.nodes[id] !== after.nodes[id])) {
     const [old, node] = [before.nodes[id], after.nodes[id]]
     add(id, { 'node-deleted': !node, 'node-ready': node?.isReady && !old?.isReady })
     if (!old || !node) continue
@@ -54,7 +56,7 @@ export function diffStates(before: ClusterState, after: ClusterState): Change[] 
     }
     add(id, { 'workload-finished': workload?.result && workload.result !== old?.result })
   }
-  for (const id of listIds(before.pods, after.pods)) {
+  for (const id of listIds(before.pods, after.pods).filter(id => before.pods[id] !== after.pods[id])) {
     const [old, pod] = [before.pods[id], after.pods[id]]
     if (!pod) {
       add(id, { 'pod-terminating': old?.status !== 'terminating', 'pod-gone': true })
@@ -67,6 +69,12 @@ export function diffStates(before: ClusterState, after: ClusterState): Change[] 
       'pod-released': old?.owner && !pod.owner,
       [`pod-${pod.status}`]: pod.status !== old?.status || (pod.status === 'crashed' && pod.restarts > old.restarts),
     })
+  }
+  for (const id of listIds(before.loads, after.loads))
+    add(id, { 'load-set': before.loads[id]?.milliCpu !== after.loads[id]?.milliCpu })
+  for (const [id, { wait }] of Object.entries(after.autoscalers)) {
+    const old = before.autoscalers[id]
+    add(id, { 'autoscaler-created': !old, 'autoscaler-waiting': wait && !old?.wait })
   }
   for (const id of listIds(before.endpoints, after.endpoints)) {
     const [was, is] = [before, after].map(({ endpoints = {} }) => id in endpoints)

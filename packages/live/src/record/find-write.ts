@@ -19,23 +19,33 @@ const CAUSES: readonly [change: RegExp, write: RegExp][] = [
   [/./, / status$/],
 ]
 
+function findObject({ type, id }: Fact, states: readonly ClusterState[]): Pick<ApiWrite, 'resource' | 'name'> {
+  if (type.startsWith('node-')) return { resource: 'nodes', name: id }
+
+  const state = states.find(({ pods, workloads, autoscalers }) => pods[id] ?? workloads[id] ?? autoscalers[id])
+  const workload = state?.workloads[id]
+  if (workload) return { resource: WORKLOAD_RESOURCES[workload.kind]!, name: workload.name }
+
+  const autoscaler = state?.autoscalers[id]
+  if (autoscaler) return { resource: 'horizontalpodautoscalers', name: autoscaler.name }
+  return { resource: 'pods', name: state?.pods[id]?.name ?? id }
+}
+
 export function findWrite(
   fact: Fact,
   states: readonly ClusterState[],
   writes: readonly ApiWrite[],
 ): ApiWrite | undefined {
-  const { type, id, time } = fact
-  const state = states.find(({ pods, workloads }) => pods[id] ?? workloads[id])
-  const workload = state?.workloads[id]
-  const resource = type.startsWith('node-') ? 'nodes' : workload ? WORKLOAD_RESOURCES[workload.kind] : 'pods'
-  const name = (workload ?? state?.pods[id])?.name ?? id
+  const { type, time } = fact
+  const { resource, name } = findObject(fact, states)
   const cause = CAUSES.find(([change]) => change.test(type))?.[1]
   const getDistance = (write: ApiWrite) => Math.abs(write.time - time)
   return writes
+    .filter(write => write.name === name)
     .filter(write => {
       const [base, ...subresource] = write.resource.split('/')
-      return base === resource && write.name === name && cause?.test([write.verb, ...subresource].join(' '))
+      return base === resource && cause?.test([write.verb, ...subresource].join(' '))
     })
-    .filter(write => getDistance(write) < 100 && !/^(?:endpoint|warning|switched)/.test(type))
+    .filter(write => getDistance(write) < 100 && !/^(?:endpoint|warning|switched|load)/.test(type))
     .sort((a, b) => getDistance(a) - getDistance(b))[0]
 }

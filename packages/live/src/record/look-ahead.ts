@@ -2,6 +2,7 @@
 import type { ClusterRun } from '../cluster-run.ts'
 import type { ApiWrite, CommandEffects, Fact } from './recording.ts'
 import type { Settling } from './settle.ts'
+import { getApiServer } from '#cluster/apiserver'
 import { advanceRun, forkRun } from '../cluster-run.ts'
 import { getErrorRate } from './cluster-state.ts'
 import { findWrite, toWrite } from './find-write.ts'
@@ -73,7 +74,7 @@ export function lookAhead(original: ClusterRun, options: LookAheadOptions): Futu
 
   function recordState(): void {
     const state = readClusterState(cluster, service)
-    if (Object.keys(state.pods).length > maxPods)
+    if (Object.values(state.pods).filter(({ status }) => status !== 'terminating').length > maxPods)
       throw new CommandError(`this creates more than ${maxPods} pods. Use fewer replicas`)
 
     // Several batches of events can share a time. Only the last state can be replayed.
@@ -83,6 +84,9 @@ export function lookAhead(original: ClusterRun, options: LookAheadOptions): Futu
   }
 
   function recordEvents(): void {
+    // After a restart, the API server lists nothing until it has read etcd again.
+    if (!getApiServer(cluster).serving) return
+
     const now = readProgress()
     const messages = now.trace > seen.trace ? cluster.trace.slice(seen.trace - now.trace) : []
     const fresh = messages.flatMap(toWrite)

@@ -1,10 +1,20 @@
-import type { CoreEvent, EndpointSlice, KubernetesObject, Node, Pod, PodTemplateSpec, Service } from '#cluster/objects'
+import type {
+  CoreEvent,
+  EndpointSlice,
+  HorizontalPodAutoscaler,
+  KubernetesObject,
+  Node,
+  Pod,
+  PodTemplateSpec,
+  Service,
+} from '#cluster/objects'
 import type { Simulation } from '#cluster/simulation'
 import type { ClusterState, NodeState, PodState, WarningEvent, WorkloadState } from './cluster-state.ts'
 import { getApiServer } from '#cluster/apiserver'
-import { list } from '#cluster/simulation'
+import { list, listLoads } from '#cluster/simulation'
 import { runCurl } from '../curl.ts'
 import { getSwitches } from '../switches.ts'
+import { readAutoscaler } from './read-autoscaler.ts'
 
 export const WORKLOAD_RESOURCES: Readonly<Record<string, string>> = {
   Deployment: 'deployments',
@@ -15,7 +25,15 @@ export const WORKLOAD_RESOURCES: Readonly<Record<string, string>> = {
   Job: 'jobs',
 }
 
-const RESOURCES = ['pods', 'nodes', 'services', 'endpointslices', 'events', ...Object.values(WORKLOAD_RESOURCES)]
+const RESOURCES = [
+  'pods',
+  'nodes',
+  'services',
+  'endpointslices',
+  'events',
+  'horizontalpodautoscalers',
+  ...Object.values(WORKLOAD_RESOURCES),
+]
 
 /** The fields of all workload kinds that a scene needs. */
 interface Workload extends KubernetesObject {
@@ -36,6 +54,10 @@ interface Workload extends KubernetesObject {
     conditions?: { type: string; status: string; reason?: string }[]
   }
 }
+
+/** Stored objects are immutable, so successive states share what they have read from an unchanged one. */
+const podStates = new WeakMap<Pod, { events: readonly CoreEvent[]; state: PodState }>()
+const nodeStates = new WeakMap<Node, NodeState>()
 
 /** Changes whenever an object in the state does. Much cheaper than reading the state. */
 export function getStateVersion(cluster: Simulation): number {
@@ -125,7 +147,12 @@ function readPodStatus(pod: Pod): Pick<PodState, 'status' | 'reason' | 'exitCode
   return { status: isInitializing ? 'initializing' : 'starting' }
 }
 
-/** `own` are the Events about the pod. */
+function findWait({ spec }: Pod): PodState['waitsFor'] {
+  if (spec.schedulingGates?.length) return 'gates'
+  return spec.nodeName || spec.schedulerName === 'default-scheduler' ? undefined : 'other-scheduler'
+}
+
+/** `own` are the warnings about the pod, and the Events of its kills. */
 function readPod(pod: Pod, own: readonly CoreEvent[]): PodState {
   const { metadata, spec, status } = pod
   const containers = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])]
@@ -142,6 +169,7 @@ function readPod(pod: Pod, own: readonly CoreEvent[]): PodState {
     node: spec.nodeName,
     image: spec.containers[0]?.image ?? '',
     ...readPodStatus(pod),
+    waitsFor: findWait(pod),
     restarts,
     // With fewer kills than restarts, the last restart may have had another cause.
     killedByProbe: kill && (kill.count ?? 1) >= restarts ? /(\w+) probe, /.exec(kill.message ?? '')?.[1] : undefined,
@@ -149,6 +177,22 @@ function readPod(pod: Pod, own: readonly CoreEvent[]): PodState {
     createdAt: Date.parse(metadata.creationTimestamp ?? ''),
     finishedAt: finishedAt ? Date.parse(finishedAt) : undefined,
   }
+}
+
+function readCachedPod(pod: Pod, events: readonly CoreEvent[]): PodState {
+  const cached = podStates.get(pod)
+  const isCurrent = cached?.events.length === events.length && cached.events.every((event, at) => event === events[at])
+  if (isCurrent) return cached.state
+
+  const state = readPod(pod, events)
+  podStates.set(pod, { events, state })
+  return state
+}
+
+function readCachedNode(node: Node): NodeState {
+  const state = nodeStates.get(node) ?? readNode(node)
+  nodeStates.set(node, state)
+  return state
 }
 
 /** Requests `/` from each endpoint that kube-proxy would use: the ready ones, or else those still serving. */
@@ -186,21 +230,29 @@ function readServices(cluster: Simulation): ClusterState['services'] {
 
 /** `service` is the Service that gets visitors. */
 export function readClusterState(cluster: Simulation, service?: string): ClusterState {
-  const events = list<CoreEvent>(cluster, 'events')
+  const events = list<CoreEvent>(cluster, 'events').filter(
+    ({ type, reason }) => type === 'Warning' || reason === 'Killing',
+  )
   const eventsByUid = Map.groupBy(events, ({ involvedObject }) => involvedObject.uid)
   const indexByUid = <O extends KubernetesObject, State>(objects: O[], read: (object: O) => State) =>
     objects.map((object): [string, State] => [object.metadata.uid ?? '', read(object)])
   return {
     time: cluster.now,
     switches: Object.fromEntries(getSwitches(cluster).map(({ id, state }) => [id, state])),
-    nodes: Object.fromEntries(list<Node>(cluster, 'nodes').map(node => [node.metadata.name, readNode(node)])),
+    nodes: Object.fromEntries(list<Node>(cluster, 'nodes').map(node => [node.metadata.name, readCachedNode(node)])),
     workloads: Object.fromEntries(
       Object.entries(WORKLOAD_RESOURCES).flatMap(([kind, resource]) =>
         indexByUid(list<Workload>(cluster, resource), workload => readWorkload(kind, workload)),
       ),
     ),
     pods: Object.fromEntries(
-      indexByUid(list<Pod>(cluster, 'pods'), pod => readPod(pod, eventsByUid.get(pod.metadata.uid) ?? [])),
+      indexByUid(list<Pod>(cluster, 'pods'), pod => readCachedPod(pod, eventsByUid.get(pod.metadata.uid) ?? [])),
+    ),
+    autoscalers: Object.fromEntries(
+      indexByUid(list<HorizontalPodAutoscaler>(cluster, 'horizontalpodautoscalers'), readAutoscaler),
+    ),
+    loads: Object.fromEntries(
+      listLoads(cluster).map(({ namespace, name, milliCpu }) => [`${namespace}/${name}`, { name, milliCpu }]),
     ),
     warnings: Object.fromEntries(
       events

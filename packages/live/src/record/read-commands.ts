@@ -1,19 +1,11 @@
 import type { ScriptCommand } from './recording.ts'
-import { MAX_SLEEP_SECONDS, parseSleepSeconds, SLEEP_USAGE } from '#compiler/sleep'
+import { MAX_SLEEP_SECONDS, parseScriptLine, SLEEP_USAGE } from '#compiler/script-line'
 import { CommandError } from './recording.ts'
 
-const RE_PROMPT = /^\$\s+/
-const RE_FAILURE_MARK = /^!\s+/
-const RE_SLEEP = /^sleep(?:\s[^;&|]*)?$/
-
-const omitPrompt = (text = '') => text.trim().replace(RE_PROMPT, '')
-
-/** Adds up the `sleep`s at the start of a list. Returns undefined if there is none, and NaN if one is invalid. */
-function sumLeadingSleeps(texts: readonly string[]): number | undefined {
-  const [text, ...rest] = texts.map(omitPrompt)
-  if (text === undefined || !RE_SLEEP.test(text)) return undefined
-
-  return parseSleepSeconds(text.slice('sleep'.length)) + (sumLeadingSleeps(rest) ?? 0)
+/** Adds up the `sleep`s at the start of a list. Returns NaN if one is invalid. */
+function sumLeadingSleeps([text = '', ...rest]: readonly string[]): number {
+  const { seconds } = parseScriptLine(text)
+  return seconds === undefined ? 0 : seconds + sumLeadingSleeps(rest)
 }
 
 /**
@@ -22,15 +14,14 @@ function sumLeadingSleeps(texts: readonly string[]): number | undefined {
  * @throws {CommandError} for an invalid `sleep`
  */
 export function readListedCommand(texts: readonly string[], index: number): ScriptCommand {
-  const text = omitPrompt(texts[index])
-  if (RE_SLEEP.test(text)) {
-    const seconds = sumLeadingSleeps(texts.slice(0, index + 1).reverse())!
-    if (!(seconds <= MAX_SLEEP_SECONDS)) throw new CommandError(SLEEP_USAGE)
-    return { text: '', seconds }
+  const { seconds, ...command } = parseScriptLine(texts[index] ?? '')
+  if (seconds !== undefined) {
+    const total = sumLeadingSleeps(texts.slice(0, index + 1).reverse())
+    if (!(total <= MAX_SLEEP_SECONDS)) throw new CommandError(SLEEP_USAGE)
+    return { text: '', seconds: total }
   }
 
-  const command = { text: text.replace(RE_FAILURE_MARK, ''), mustFail: RE_FAILURE_MARK.test(text) }
   // An invalid `sleep` is reported at its own index.
-  const seconds = sumLeadingSleeps(texts.slice(index + 1, index + 2)) ?? Number.NaN
-  return seconds <= MAX_SLEEP_SECONDS ? { ...command, seconds, endsAtPause: true } : command
+  const wait = parseScriptLine(texts[index + 1] ?? '').seconds ?? Number.NaN
+  return wait <= MAX_SLEEP_SECONDS ? { ...command, seconds: wait, endsAtPause: true } : command
 }

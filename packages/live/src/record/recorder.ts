@@ -60,6 +60,8 @@ export interface Recorder {
 }
 
 const DEFAULT_MAX_PODS = 100
+/** Even with `sleep 0`, a record has the command's own effect. The controllers take longer to react. */
+const OWN_EFFECT_MS = 15
 const NO_RESULT: CommandResult = { output: '', isError: false, requests: [], hasActed: false }
 
 /** Takes over a cluster, usually one from `startRecordedCluster`. */
@@ -108,8 +110,13 @@ async function planCommand(recorder: Recorder, command: ScriptCommand): Promise<
   return result
 }
 
-function findDeadline({ commandEnd }: Recorder, command: ScriptCommand, result: CommandResult): number | undefined {
-  if (command.seconds !== undefined) return commandEnd + command.seconds * 1_000
+function findDeadline(
+  { run, commandEnd }: Recorder,
+  command: ScriptCommand,
+  result: CommandResult,
+): number | undefined {
+  const earliest = result.hasActed ? commandEnd + OWN_EFFECT_MS : run.cluster.now
+  if (command.seconds !== undefined) return Math.max(earliest, commandEnd + command.seconds * 1_000)
 
   // A read shows the cluster as it is, even in the middle of a rollout.
   return command.text && !result.hasActed ? commandEnd : undefined

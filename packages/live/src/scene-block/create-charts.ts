@@ -4,8 +4,8 @@ import type { ChartCard, ChartNode, ChartPod, PodAppearance, WorkloadChart, Writ
 import type { ClusterState, PodState, PodStatus } from '../record/cluster-state.ts'
 import type { PlayedBlock, SceneStep } from './play-scene-block.ts'
 import type { PodGroups } from './pod-groups.ts'
-import { describeDuration, labelActor } from '../narrate/to-caption.ts'
-import { countReadyPods, findReplicaSets, getErrorRate } from '../record/cluster-state.ts'
+import { describeCpuUsage, describeDuration, describePercent, labelActor } from '../narrate/to-caption.ts'
+import { countReadyPods, findReplicaSets, getErrorRate, listNodeNames } from '../record/cluster-state.ts'
 import { formatOutput } from '../record/format-output.ts'
 import { findPodGroups } from './pod-groups.ts'
 import { hasLetter, mapLetters } from './pod-labels.ts'
@@ -74,15 +74,15 @@ function createPods({ state, service = '' }: SceneStep, { played, groups }: Char
   })
 }
 
-function createNodes({ nodes, switches }: ClusterState, { t }: ChartContext): ChartNode[] {
-  const names = Object.keys(switches).filter(id => id.startsWith('node-'))
-  return names.map(id => {
+function createNodes(state: ClusterState, { t }: ChartContext): ChartNode[] {
+  const { nodes, switches } = state
+  return listNodeNames(state).map(id => {
     const node = nodes[id]
     const problem = !node ? 'deleted' : !node.isReady ? 'notready' : switches[id] !== 'on' && switches[id]
     const restriction = node?.isCordoned ? 'cordoned' : Boolean(node?.taints.length) && 'tainted'
-    const state = problem || restriction
+    const condition = problem || restriction
     const details = node?.labels.join(', ')
-    const status = state && t('node', { node: id, state })
+    const status = condition && t('node', { node: id, state: condition })
     return {
       id,
       label: status ? [status, details].filter(Boolean).join(', ') : details ? t('named', { name: id, details }) : id,
@@ -144,6 +144,34 @@ function createCards({ state, changed }: SceneStep, context: ChartContext, shows
   })
 }
 
+/** Shows an autoscaler's last measurement, or else its bounds. */
+function createAutoscalerCards({ state, changed }: SceneStep, context: ChartContext): ChartCard[] {
+  const { t, translate } = context
+  const formatUsage = (usage = '') => translate(describeCpuUsage(usage))
+
+  return Object.entries(state.autoscalers).map(([id, autoscaler]) => {
+    const { usage, goal, minReplicas, maxReplicas } = autoscaler
+    const status = usage
+      ? t('card.autoscaler', { usage: formatUsage(usage), goal: formatUsage(goal) })
+      : t('card.bounds', { minReplicas, maxReplicas })
+
+    return {
+      id,
+      title: `HPA ${formatName(autoscaler, context)}`,
+      status,
+      isChanged: changed.includes(id),
+      isFailed: false,
+      isEmpty: false,
+    }
+  })
+}
+
+function listLoads({ loads }: ClusterState, { t }: ChartContext): WorkloadChart['legend'] {
+  return Object.values(loads).map(({ name, milliCpu }) => ({
+    text: t('legend.load', { name, cpus: milliCpu / 1_000 }),
+  }))
+}
+
 /** Names a pod's state, with the reason for a failure. */
 function formatPodStatus({ status, reason = 'Failed', exitCode = 0 }: PodState, { t }: ChartContext): string {
   const isExit = reason === 'Error' || reason === 'Completed'
@@ -197,7 +225,7 @@ function createLegend(state: ClusterState, pods: readonly ChartPod[], context: C
 function createFigure(
   step: number,
   pods: readonly ChartPod[],
-  { played, groups, t }: ChartContext,
+  { played, groups, t, translate }: ChartContext,
 ): WorkloadChart['figure'] {
   const { state } = played.steps[step]!
   const serving = pods.filter(({ visitors }) => visitors)
@@ -207,7 +235,7 @@ function createFigure(
   const shares = newest
     ? groups.serving.map(({ colour }) => ({ colour, share: getShare(colour) })).filter(({ share }) => share > 0)
     : []
-  const formatShare = (share: number) => t('percent', { percent: Math.round(100 * share) })
+  const formatShare = (share: number) => translate(describePercent(Math.round(100 * share)))
   const rate = getErrorRate(state)
   if (rate > 0 || (!newest && hasErrors(played)))
     return { value: formatShare(1 - rate), label: t('figure.served'), colour: rate > 0 ? 'failing' : 'served', shares }
@@ -303,13 +331,19 @@ export function createCharts(played: PlayedBlock, commands: readonly string[], t
     t,
     translate,
   }
+  // An autoscaler's card says more than those of the ReplicaSets.
   const showsSets = played.steps.every(
-    ({ state }) => listCards(state, context, true).filter(id => !isEmptySet(state, id)).length <= MAX_FULL_CARDS,
+    ({ state }) =>
+      Object.keys(state.autoscalers).length === 0 &&
+      listCards(state, context, true).filter(id => !isEmptySet(state, id)).length <= MAX_FULL_CARDS,
   )
   return played.steps.map((step, index): WorkloadChart => {
     const { state, command, actor, output, service = '' } = step
     const pods = createPods(step, context)
-    const cards = createCards(step, context, showsSets)
+    const workloadCards = createCards(step, context, showsSets)
+    const autoscalerCards = createAutoscalerCards(step, context)
+    const room = Math.max(0, MAX_FULL_CARDS - workloadCards.length)
+    const cards = [...workloadCards, ...autoscalerCards.slice(0, room)]
     const podCards = createPodCards(step, context, MAX_FULL_CARDS - cards.length)
     return {
       type: 'workloads',
@@ -345,6 +379,10 @@ export function createCharts(played: PlayedBlock, commands: readonly string[], t
           pods.filter(pod => output ?? (pod.appearance === 'down' || !podCards.some(({ id }) => id === pod.id))),
           context,
         ),
+        ...listLoads(state, context),
+        ...autoscalerCards
+          .slice(room)
+          .map(({ title, status }) => ({ text: t('named', { name: title, details: status }) })),
         ...listWrittenObjects(step, pods, context),
         ...listNamespaces(state, pods, context),
       ],

@@ -41,7 +41,8 @@ function findAuthorCaption({ command }: SceneStep, { commands }: SceneScript) {
 }
 
 /** Statements without which a command's last click would be a surprise. */
-const RE_CAUSE = /^(?:refused|warning|unschedulable|preempt|taint-evict|toleration|node-lost|probe-unready|released)$/
+const RE_CAUSE =
+  /^(?:refused|warning|unschedulable|preempt|taint-evict|toleration|node-lost|probe-unready|released|autoscal\S*)$/
 
 /** Print has the start, each command's first and last click, the middle of a long one, causes and authors' captions. */
 function isPrinted(step: SceneStep, script: SceneScript): boolean {

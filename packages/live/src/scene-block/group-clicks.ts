@@ -36,7 +36,7 @@ const SIMILAR_TYPES: readonly (readonly ChangeType[])[] = [
 const has = (facts: readonly Fact[], ...types: ChangeType[]) => facts.some(({ type }) => types.includes(type))
 const hasOnly = (facts: readonly Fact[], types: readonly ChangeType[]) =>
   facts.every(({ type }) => types.includes(type))
-const isOwn = ({ type, write }: Fact) => type === 'switched' || write?.by === 'kubectl'
+const isOwn = ({ type, write }: Fact) => type === 'switched' || type === 'load-set' || write?.by === 'kubectl'
 const getEnd = (facts: readonly Fact[]) => facts.at(-1)?.time ?? -Infinity
 
 /** Whether a fact deserves a click. The others show in the next picture. */

@@ -6,25 +6,26 @@ import type { ClickContext, Statement, Topic } from '../narrate/statement.ts'
 import type { ClusterState } from '../record/cluster-state.ts'
 import type { PodNames } from '../record/pod-names.ts'
 import type { Recorder } from '../record/recorder.ts'
-import type { CommandRecord, ShownOutput } from '../record/recording.ts'
-import type { ExecutedCommand, UnmodelledFeature } from './find-unmodelled.ts'
+import type { CommandRecord, ScriptCommand, ShownOutput } from '../record/recording.ts'
+import type { BlockLimit } from './list-block-limits.ts'
 import type { PodLabel } from './pod-labels.ts'
 import { resourceTypes } from '#cluster/apiserver'
 import { list } from '#cluster/simulation'
 import { SceneBlockError } from '#compiler'
+import { parseScriptLine } from '#compiler/script-line'
 import { MAX_CLICKS } from '#scenes/slide'
 import { createContext } from '../narrate/create-context.ts'
 import { describeClick, describeStart, describeState } from '../narrate/describe-click.ts'
 import { findActor } from '../narrate/find-actor.ts'
 import { quoteCommand } from '../record/check-result.ts'
-import { getErrorRate } from '../record/cluster-state.ts'
+import { getErrorRate, listNodeNames } from '../record/cluster-state.ts'
 import { readClusterState, WORKLOAD_RESOURCES } from '../record/read-cluster-state.ts'
 import { createRecorder, endSetup, recordCommand } from '../record/recorder.ts'
 import { CommandError } from '../record/recording.ts'
 import { startRecordedCluster } from '../record/start-cluster.ts'
 import { explainUnreadFile } from './embed-files.ts'
-import { findUnmodelledFeatures, listObjects } from './find-unmodelled.ts'
 import { groupClicks } from './group-clicks.ts'
+import { listBlockLimits } from './list-block-limits.ts'
 import { assignPodLabels } from './pod-labels.ts'
 
 /** The start of a scene, or one click. */
@@ -57,14 +58,20 @@ export interface PlayedBlock {
   errorRates: [time: number, rate: number][]
   /** Replaying these on the empty cluster gives the cluster at any click. */
   actions: readonly ClusterAction[]
-  unmodelled: UnmodelledFeature[]
+  unmodelled: BlockLimit[]
 }
 
+const MAX_NODES = 5
 const MAX_PODS_PER_NODE = 6
 const MAX_WORKLOADS = 3
 
 /** @throws {SceneBlockError} if the state doesn't fit on a slide */
-function checkSize({ pods, nodes, workloads }: ClusterState, line: number): void {
+function checkSize(state: ClusterState, line: number): void {
+  const { pods, nodes, workloads } = state
+  const nodeCount = listNodeNames(state).length
+  if (nodeCount > MAX_NODES)
+    throw new SceneBlockError(line, `there are ${nodeCount} nodes, and ${MAX_NODES} fit. Start with fewer nodes`)
+
   for (const node of Object.keys(nodes)) {
     const count = Object.values(pods).filter(pod => pod.node === node).length
     if (count > MAX_PODS_PER_NODE)
@@ -97,7 +104,7 @@ interface SceneContext {
   changed: string[]
 }
 
-const PICTURED_RESOURCES = new Set(['pods', 'nodes', ...Object.values(WORKLOAD_RESOURCES)])
+const PICTURED_RESOURCES = new Set(['pods', 'nodes', 'horizontalpodautoscalers', ...Object.values(WORKLOAD_RESOURCES)])
 
 function listUnpicturedWrites({ writes }: CommandRecord, service?: string): NonNullable<SceneStep['written']> {
   const objects = writes.flatMap(({ verb, resource, name }) => {
@@ -138,7 +145,7 @@ function createStep(context: ClickContext, scene: SceneContext): SceneStep & { e
     statements,
     actor: isByUser ? 'kubectl' : findActor(context),
     service,
-    changed: changes.filter(({ type }) => /^(?:workload|pod)-/.test(type)).map(({ id }) => id),
+    changed: changes.filter(({ type }) => /^(?:workload|pod|autoscaler)-/.test(type)).map(({ id }) => id),
     output: isFirst && output ? { ...output, changed: scene.changed } : undefined,
     written: output && !output.isWarning ? undefined : listUnpicturedWrites(record, service),
   }
@@ -169,13 +176,22 @@ function createSteps(command: SceneCommand, index: number, record: CommandRecord
   }))
 }
 
+/** Only a `sleep` that follows no command is a command of its own. */
+function toScriptCommand(command: SceneCommand): ScriptCommand {
+  const { seconds } = parseScriptLine(command.text)
+  return seconds === undefined ? command : { text: '', seconds: seconds + (command.seconds ?? 0) }
+}
+
 /** @throws {SceneBlockError} if the command fails, or it or its effect isn't modelled */
 async function recordBlockCommand(recorder: Recorder, command: SceneCommand): Promise<CommandRecord> {
-  const record = await recordCommand(recorder, command).catch(error => {
+  const record = await recordCommand(recorder, toScriptCommand(command)).catch(error => {
     throw error instanceof CommandError ? new SceneBlockError(command.line, error.message) : error
   })
 
-  const messages = list<CoreEvent>(recorder.run.cluster, 'events').map(({ message = '' }) => message)
+  // An autoscaler without its metric may be beside the point, so `listUnmodelled` judges it.
+  const messages = list<CoreEvent>(recorder.run.cluster, 'events')
+    .filter(({ involvedObject }) => involvedObject.kind !== 'HorizontalPodAutoscaler')
+    .map(({ message = '' }) => message)
   const unmodelled = messages.find(message => message.includes('not modelled'))?.replace(/.*(?=not modelled)/, '')
   if (unmodelled) throw new SceneBlockError(command.line, `${quoteCommand(command)} can't be simulated: ${unmodelled}`)
 
@@ -200,13 +216,10 @@ export async function playSceneBlock(script: SceneScript, showsLateEnds = true):
     names: recorder.names,
     changed: [],
   }
-  const executed: ExecutedCommand[] = []
 
   async function execute(command: SceneCommand): Promise<CommandRecord> {
     const record = await recordBlockCommand(recorder, command)
-    const isSetup = script.begin.includes(command)
-    if (isSetup) endSetup(recorder)
-    executed.push({ command, record, isSetup, hasVisitors: Boolean(script.visitors), ...listObjects(run.cluster) })
+    if (script.begin.includes(command)) endSetup(recorder)
     if (record.hasActed) scene.changed = listChangedNames(record)
     scene.lastService =
       record.writes.findLast(({ verb, resource }) => resource === 'services' && verb !== 'delete')?.name ??
@@ -244,6 +257,6 @@ export async function playSceneBlock(script: SceneScript, showsLateEnds = true):
       .map((state): [number, number] => [state.time, getErrorRate(state)])
       .filter(([, rate], index, all) => rate !== all[index - 1]?.[1]),
     actions: run.history.actions,
-    unmodelled: findUnmodelledFeatures(executed),
+    unmodelled: listBlockLimits(recorder, script.begin, script.commands),
   }
 }

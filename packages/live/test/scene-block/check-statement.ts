@@ -140,6 +140,21 @@ export function isStatementTrue({ key, params }: Statement, clusters: ClickClust
           .includes('NoExecute'),
       ),
     'stays': () => everyPod(pod => getOwner(pod).kind === 'DaemonSet' && !pod.metadata.deletionTimestamp),
+    'tolerates': () =>
+      everyPod(
+        pod =>
+          !pod.metadata.deletionTimestamp &&
+          listTaints(find(now, 'Node', pod.spec.nodeName))
+            .join()
+            .includes('NoExecute'),
+      ),
+    'taint-effect': () => listKind(now, 'Node').flatMap(listTaints).join().includes(p.effect),
+    'running-stay': () =>
+      listKind(before, 'Pod')
+        .filter(isReady)
+        .every(old => find(now, 'Pod', old.metadata.name)?.spec.nodeName === old.spec.nodeName),
+    'node-labelled node-unlabelled': () =>
+      p.labels.every((label: string) => label.split('=')[0]! in node.metadata.labels === (key === 'node-labelled')),
     'gone': () => everyPod((pod, old) => old && !pod),
     'warning refused': () => listKind(now, 'Event').some(({ message }) => message.includes(p.message)),
     'switch-component': () => getSwitch(p.component) === p.state,

@@ -1,5 +1,5 @@
 import { isMap, isScalar, isSeq, LineCounter, parseDocument } from 'yaml'
-import { MAX_SLEEP_SECONDS, parseSleepSeconds, SLEEP_USAGE } from './sleep-duration.ts'
+import { MAX_SLEEP_SECONDS, parseScriptLine, SLEEP_USAGE } from './parse-script-line.ts'
 
 /** The scene name under which a block is requested. Its input is a {@link SceneScript}. */
 export const SCENE_BLOCK = 'scene-block'
@@ -109,7 +109,7 @@ function parseFields(source: string, unpromptedLines: number[]): SceneFields {
 
 /** The start of a command, which no command prints at the start of a line. */
 const RE_COMMAND_START =
-  /^(?:! +)?(?:(?:kubectl|k) (?!controls )[a-z-]|(?:stop|start|cut|heal) (?:node-?\d|scheduler|controllers|api-server)|sleep \d|load \S+ [\d.]|curl )/
+  /^(?:! +)?(?:(?:kubectl|k) (?!controls )[a-z-]|(?:stop|start|cut|heal) (?:node-?\d|scheduler|controllers|api-server|kube-[a-z])|sleep \d|load \S+ [\d.]|curl )/
 
 function parseCommands(lines: readonly SourceLine[], unpromptedLines: number[]): SceneCommand[] {
   const hasPrompts = lines.some(([, text]) => /^\s*\$ /.test(text))
@@ -121,17 +121,16 @@ function parseCommands(lines: readonly SourceLine[], unpromptedLines: number[]):
     if (trimmed.startsWith('#')) addCaption(captions, trimmed.replace(/^#+\s*/, ''), line)
     if (hasPrompts && RE_COMMAND_START.test(written)) unpromptedLines.push(line)
     if (trimmed === '' || trimmed.startsWith('#') || (hasPrompts && !trimmed.startsWith('$ '))) continue
-    const text = readCommand([line, trimmed.replace(/^\$\s+/, '')], rest)
-    if (/^sleep [^;&|]*$/.test(text)) {
-      addSleep(commands.at(-1), text, line)
+
+    const { text, mustFail, seconds } = parseScriptLine(readCommand([line, trimmed], rest))
+    const previous = commands.at(-1)
+    if (seconds !== undefined) checkSleep(seconds + (previous ? sumSeconds(previous) : 0), line)
+    if (seconds !== undefined && previous) {
+      previous.seconds = (previous.seconds ?? 0) + seconds
       continue
     }
-    commands.push({
-      text: text.replace(/^!\s+/, ''),
-      line,
-      ...(/^!\s/.test(text) && { mustFail: true }),
-      ...(captions.length > 0 && { captions }),
-    })
+
+    commands.push({ text, line, ...(mustFail && { mustFail }), ...(captions.length > 0 && { captions }) })
     captions = []
   }
   if (captions[0]) throw new SceneBlockError(captions[0].line, 'no command follows this caption. Move it above one')
@@ -152,10 +151,13 @@ function addCaption(captions: SceneCaption[], comment: string, line: number): vo
   }
 }
 
-function addSleep(command: SceneCommand | undefined, text: string, line: number): void {
-  if (!command) throw new SceneBlockError(line, 'sleep sets how long the previous command runs. Move it below one')
-  command.seconds = (command.seconds ?? 0) + parseSleepSeconds(text.slice('sleep'.length))
-  if (!(command.seconds <= MAX_SLEEP_SECONDS)) throw new SceneBlockError(line, SLEEP_USAGE)
+/** A `sleep` that follows no command is a command of its own. */
+function sumSeconds({ text, seconds = 0 }: SceneCommand): number {
+  return seconds + (parseScriptLine(text).seconds ?? 0)
+}
+
+function checkSleep(seconds: number, line: number): void {
+  if (!(seconds <= MAX_SLEEP_SECONDS)) throw new SceneBlockError(line, SLEEP_USAGE)
 }
 
 const RE_QUOTED_OR_COMMENT = /\\.|'[^']*'|"(?:\\.|[^"\\])*"|(?<=\s)#.*/gs

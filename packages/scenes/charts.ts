@@ -59,4 +59,4 @@ export {
   served,
 } from './src/draw/charts/visitors.ts'
 export { drawSmallWheel, drawWheel } from './src/draw/charts/wheel.ts'
-export { fitsCommand, getCommandColumns, wrapColumns } from './src/draw/charts/workload-layout.ts'
+export { fitsCommand, getCommandColumns, wrapColumns, wrapOutput } from './src/draw/charts/workload-layout.ts'

@@ -4,6 +4,7 @@ export {
   createExampleCluster,
   createServiceManifest,
   DEPLOYMENT_MANIFEST,
+  EXAMPLE_NODES,
   running,
 } from './src/frames/example-cluster.ts'
 export type { ScriptLine } from './src/frames/match-trace.ts'

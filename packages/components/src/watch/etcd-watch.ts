@@ -1,11 +1,10 @@
 import type { EtcdInput, EtcdRecording } from './etcd/index.ts'
 import type { WatchInput } from './input/watch-input.ts'
-import type { RecordedWrite } from './script/record-writes.ts'
+import type { RecordedWrite } from './script/recorded-write.ts'
 import { isObject } from '#cluster/json'
 import { defineScene } from '#scene'
 import { isEtcdInput, readEtcdInput, recordEtcdWrites, showEtcdWrites } from './etcd/index.ts'
 import { readWatchInput } from './input/watch-input.ts'
-import { recordWrites } from './script/record-writes.ts'
 import { showWatchExample } from './script/show-watch-example.ts'
 import { showWrites } from './script/show-writes.ts'
 
@@ -43,6 +42,9 @@ export default defineScene<EtcdWatchInput>({
   async prepare(input) {
     if (!input || input === 'captioned-example') return input
     if ('server' in input) return { ...input, recording: await recordEtcdWrites(input) }
+
+    // Imported on demand, because the talk's example doesn't need kubectl.
+    const { recordWrites } = await import('./script/record-writes.ts')
     return { ...input, recording: await recordWrites(input) }
   },
 

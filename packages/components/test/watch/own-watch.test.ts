@@ -27,7 +27,6 @@ it.each(['ReplicaSet controller', 'replicaset-controller', 'contrôleur de Repli
       'kubectl | pod A: Terminating | MODIFIED',
       `[${name}] | pod B: created | ADDED`,
       'scheduler | pod B: on node-1 | MODIFIED',
-      'kubelet | pod A: Completed | MODIFIED',
       'kubelet | pod A: deleted | DELETED',
       'kubelet | pod B: Running | MODIFIED',
     ])
@@ -112,11 +111,11 @@ describe('a command that is no write', () => {
   it.each([
     ['sleep', 'sleep takes a number of seconds, up to 900'],
     ['sleep 16m', 'sleep takes a number of seconds, up to 900'],
-    ['stop node-9', 'stop takes one of controllers, scheduler, api-server, node-1'],
-    ['start kube-apiserver', 'api-server is already on'],
-    ['start node-1', 'node-1 is already on'],
-    ['! stop node-1', `"stop node-1" can't be shown as a failure`],
-    ['kubectl exec Z -- date', '"kubectl exec Z -- date" failed'],
+    ['stop node-9', '"stop node-9" fails: stop takes one of controllers, scheduler, api-server, node-1'],
+    ['start kube-apiserver', '"start kube-apiserver" changes nothing'],
+    ['start node-1', '"start node-1" changes nothing: node-1 is already on'],
+    ['! stop node-1', `"stop node-1" succeeds. Remove the "! "`],
+    ['kubectl exec Z -- date', '"kubectl exec Z -- date" fails'],
   ])('reports %s', async (command, message) => {
     await expect(play(command)).rejects.toThrow(`writes[0]: ${message}`)
   })

@@ -31,7 +31,7 @@ it.each(['kill 1', 'sh -c "kill -TERM 1"'])('says that %s is not modelled', asyn
     writes: [`kubectl exec a -- ${command}`],
   }
 
-  await expect(playCards(input)).rejects.toThrow('writes[0]: not modelled: kill')
+  await expect(playCards(input)).rejects.toThrow(/^writes\[0\]: .* not modelled: kill/)
 })
 
 it('says that a node gains or loses a taint, and guesses no reason', async () => {
@@ -39,11 +39,12 @@ it('says that a node gains or loses a taint, and guesses no reason', async () =>
     watchers: [{ name: 'audit', resource: 'nodes' }],
     writes: ['stop node-2', 'start node-2', 'kubectl cordon node-1'],
   }
-  const captions = await getWatchCaptions(input, 'en')
+  const captions = await getWatchCaptions({ ...input, hasCaptions: true }, 'en')
 
   expect(captions.filter(caption => caption.includes('taint'))).toEqual([
     'The node controller taints node-2. audit gets MODIFIED.',
     'The node controller removes a taint from node-2. audit gets MODIFIED.',
+    'The node controller taints node-1. audit gets MODIFIED.',
   ])
 })
 

@@ -255,13 +255,12 @@ it.each([undefined, null, {}, { part: true }])('plays the talk’s example for %
 })
 
 it.each([
-  [{ writes: ['kubectl delete pod b'] }, 'writes[0]: "kubectl delete pod b" failed: Error from server (NotFound)'],
-  [{ setup: ['kubectl rnu a'] }, 'setup[0]: "kubectl rnu a" failed: error: unknown command'],
-  [{ writes: ['kubectl get pods'] }, 'writes[0]: "kubectl get pods" changes no pods'],
-  [{ writes: ['kubectl run a --image=nginx'] }, 'already exists. To show the failure, start the command with "! "'],
+  [{ writes: ['kubectl delete pod b'] }, 'writes[0]: "kubectl delete pod b" fails: pods "b" not found'],
+  [{ setup: ['kubectl rnu a'] }, 'setup[0]: "kubectl rnu a" fails: unknown command'],
+  [{ writes: ['kubectl wait pod a --for=condition=Ready'] }, 'writes: these commands only wait'],
+  [{ writes: ['kubectl run a --image=nginx'] }, 'already exists. To show the failure, start the line with "! "'],
   [{ writes: ['! kubectl label pod a app-'] }, 'writes[0]: "kubectl label pod a app-" succeeds. Remove the "! "'],
   [{ writes: ['! helm install tea'] }, 'only kubectl is supported, not helm'],
-  [{ writes: ['kubectl create configmap b'] }, 'changes no pods. Move it to setup, or set resource'],
   [{ writes: ['kubectl apply -f web.yaml'] }, 'the path "web.yaml" does not exist. Add it to files'],
   [{ files: { 'web.yaml': 1 } }, 'files.web.yaml: expected a string'],
   [{ watchers: [{ name: 'a', offline: [2] }] }, 'watchers[0].offline[0]: expected a whole number from 1 to 1'],

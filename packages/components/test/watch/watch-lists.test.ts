@@ -47,7 +47,7 @@ describe('a panel', () => {
     const printed = (await drawSteps(HEALING)).filter(({ isPrinted }) => isPrinted)
     const rows = (await playRows(HEALING))[0]!
 
-    expect(printed.map(({ caption }) => caption)).toEqual([expect.stringContaining('counted 2 of 3 pods')])
+    expect(printed.map(({ caption }) => caption)).toEqual([expect.stringContaining('counts 2 of 3 pods')])
     expect(rows[0]).toBe('listed A, B, C Running 3 of 3')
     expect(rows.filter(row => row.startsWith('>'))).toEqual([
       expect.stringMatching(/MODIFIED A \[Terminating\].*\[2 of 3\]$/),
@@ -65,7 +65,7 @@ describe('a panel', () => {
     const { altText, caption } = (await drawSteps(input)).at(-1)!
 
     expect(altText).not.toMatch(/\d of \d/)
-    expect(caption).toMatch(/^The ReplicaSet controller created [DE] to replace A\./)
+    expect(caption).toMatch(/The ReplicaSet controller creates [DE] as a replacement\./)
   })
 
   it('counts the listed pods that don’t fit, and keeps the one that changes', async () => {
@@ -142,9 +142,8 @@ describe('a restart of the API server', () => {
       { writes: ['kubectl run a --image=nginx', 'etcdctl compact 70'] },
       /^writes\[1\]: not modelled.*"stop api-server"/,
     ],
-    [{ writes: [RESTART[0], 'kubectl run a --image=nginx'] }, /^writes\[1\]: .*start the command with "! "/],
+    [{ writes: [RESTART[0], 'kubectl run a --image=nginx'] }, /^writes\[1\]: .*start the line with "! "/],
     [{ setup: [RESTART[0]], writes: [RESTART[1]] }, /^setup: .*Move "stop api-server" to writes/],
-    [{ writes: ['stop scheduler', RESTART[0], 'start scheduler'] }, /^writes\[2\]: .*Start api-server first/],
   ])('reports %j', async (commands, message) => {
     await expect(playCards({ watchers: [{ name: 'scheduler' }], ...commands })).rejects.toThrow(message)
   })

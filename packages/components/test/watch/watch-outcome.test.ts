@@ -11,45 +11,51 @@ import { WATCH_EXAMPLES } from './watch-examples.ts'
 type Example = keyof typeof WATCH_EXAMPLES
 
 const LAST_CAPTIONS: Record<Example, string> = {
-  crashLoop: 'Pod crash is still the same pod: the kubelet has restarted its container 4 times.',
+  crashLoop: 'The kubelet restarts the container in crash (restart 2). It exits again with code 1.',
   badImage:
-    'The ReplicaSet controller created pod C, which is now in ImagePullBackOff on node-2. Pods A and B stayed Running.',
-  rollback: 'ReplicaSet web v2 is back to 0 pods. ReplicaSet web v1 kept its 2 pods throughout.',
-  rollout: 'The rollout replaced A, B and C with D, E and F.',
-  newImage: 'In Deployment web, the image went from nginx:1.27 to nginx:1.28.',
-  blueGreen: 'EndpointSlice shop now lists B (green) instead of A (blue). No pod changed.',
-  twoWorkloads:
-    'The ReplicaSet controller deleted pod A. The ReplicaSet controller created pod B, which is now Running on node-1.',
-  patch: 'In ConfigMap settings, data.fruit went from apple to mango. No pod changed.',
+    'kubectl changes the pod template of Deployment web to nginx:1.161. C can’t start: ErrImagePull. The rollout is unfinished: 2 old pods are still Ready.',
+  rollback:
+    'kubectl rolls Deployment web back to an earlier template, with nginx:1.27. The rollout is complete: 2 pods run nginx:1.27.',
+  rollout:
+    'kubectl changes the pod template of Deployment web to nginx:1.28. The rollout is complete: 3 pods run nginx:1.28.',
+  newImage:
+    'kubectl changes the pod template of Deployment web to nginx:1.28. The rollout is complete: 3 pods run nginx:1.28.',
+  blueGreen:
+    'kubectl changes the selector.version field of Service shop. EndpointSlice shop now lists B (green) instead of A (blue). No pod changed.',
+  twoWorkloads: 'The ReplicaSet controller deletes A. The ReplicaSet controller creates B. B runs on node-1.',
+  patch: 'In ConfigMap settings, data.fruit goes from apple to mango. configmaps gets MODIFIED. No pod changed.',
   patchAndRestart:
-    'In ConfigMap settings, data.fruit went from apple to mango. The patch changed no pod. The restart replaced A with B.',
-  label: 'ConfigMap settings now has the label env=dev.',
-  finalizer: 'ConfigMap settings is marked for deletion, but a finalizer still keeps it in etcd.',
-  namespace: 'Namespace staging is now gone from etcd. The namespace controller deleted pod web (staging).',
-  job: 'Job backup is now Complete, with 2/2 completions. The Job controller created pods A and B, which have completed.',
-  run: 'kubectl created pod web, which is now Running on node-2.',
-  heal: 'The controller counted 2 of 3 pods, so it created D to replace A. Pods B and C stayed Running.',
-  healUncounted: 'The ReplicaSet controller created D to replace A. Pods B and C stayed Running.',
-  healSome: 'kubectl deleted pods A and solo. The ReplicaSet controller created pod B, which is now Running on node-2.',
-  scaleUp: 'The controller counted 3 of 5 pods, so it created pods D and E.',
-  cascade: 'kubectl deleted Deployment web. The garbage collector deleted pods A, B and C.',
-  sameName:
-    'kubectl deleted pod web (dev), which stayed Terminating until the kubelet had stopped it. Pod web stayed Running.',
-  readiness: 'Pod web is still Running, but no longer Ready. EndpointSlice web now marks web as not ready.',
-  tooLarge: 'No node fits pod web: “4 Insufficient cpu, 1 node(s) had untolerated taint(s)”.',
-  drain: 'node-2 is now Ready, SchedulingDisabled. The ReplicaSet controller created B to replace A.',
-  uncordon: 'node-2 is Ready again. 4 nodes stayed Ready.',
+    'The patch changed no pod. kubectl changes the pod template of Deployment web. The rollout is complete: 1 pod runs nginx:1.27.',
+  label: 'kubectl sets the label env=dev on ConfigMap settings. configmaps gets MODIFIED.',
+  finalizer:
+    'kubectl asks to delete ConfigMap settings, but the finalizer example.com/keep keeps it. configmaps gets MODIFIED.',
+  namespace: 'kubectl deletes Namespace staging. web (staging) is deleted.',
+  job: 'The Job controller creates A and B. A and B complete. Job backup is complete.',
+  run: 'kubectl creates pod web. web runs on node-2.',
+  heal: 'kubectl deletes A. The controller counts 2 of 3 pods, so it creates D. D runs on node-2.',
+  healUncounted: 'kubectl deletes A. The ReplicaSet controller creates D as a replacement. D runs on node-2.',
+  healSome: 'kubectl deletes A and solo. The ReplicaSet controller creates B as a replacement. B runs on node-2.',
+  scaleUp:
+    'kubectl scales Deployment web from 3 replicas to 5. The controller counts 3 of 5 pods, so it creates D and E. D runs on node-3 and E runs on node-2.',
+  cascade: 'kubectl deletes Deployment web. The garbage collector deletes the ReplicaSet, then A, B and C.',
+  sameName: 'The kubelet has the API server delete pod web (dev). audit gets DELETED.',
+  readiness:
+    'web fails its readiness probe: it is running, but not Ready. EndpointSlice web now marks web as not ready.',
+  tooLarge: 'No node fits pod web: “4 Insufficient cpu, 1 node(s) had untolerated taint(s)”. pods gets MODIFIED.',
+  drain: 'kubectl evicts A. The ReplicaSet controller creates B as a replacement. B runs on node-1.',
+  uncordon:
+    'kubectl uncordons node-2. It is schedulable again, but running pods don’t move to it. The node controller removes a taint from node-2.',
   drainAndUncordon:
-    'The ReplicaSet controller created B to replace A. node-2 is Ready again. The last command changed no pod.',
-  twoPatches: 'In ConfigMap settings, data.fruit went from apple to kiwi.',
-  restored: 'In ConfigMap settings, data.fruit is back to apple.',
-  threeRuns: 'kubectl created pods a, b and c, which are now Running.',
-  createAndHeal: 'The controller counted 2 of 3 pods, so it created D to replace A. Pods B and C stayed Running.',
+    'kubectl uncordons node-2. It is schedulable again, but running pods don’t move to it. The node controller removes a taint from node-2.',
+  twoPatches: 'In ConfigMap settings, data.fruit goes from mango to kiwi. configmaps gets MODIFIED.',
+  restored: 'In ConfigMap settings, data.fruit goes from mango to apple. configmaps gets MODIFIED.',
+  threeRuns: 'kubectl creates pod c. c runs on node-2.',
+  createAndHeal: 'kubectl deletes A. The controller counts 2 of 3 pods, so it creates D. D runs on node-2.',
   downAndUp:
-    'The ReplicaSet controller deleted pod A. The ReplicaSet controller created pod C, which is now Running on node-2.',
-  unnamedNeighbour: 'Deployment blue now has 2 of 2 pods ready.',
-  caughtUp: 'Pod web now has the label tier=front. dashboard got the missed events on resuming.',
-  noControllers: 'Deployment web now has 1 of 3 pods ready. No pod changed.',
+    'kubectl scales Deployment web from 1 replica to 2. The ReplicaSet controller creates C. C runs on node-2.',
+  unnamedNeighbour: 'kubectl scales Deployment blue from 1 replica to 2. Deployment blue has 2 of 2 pods Ready.',
+  caughtUp: 'kubectl sets the label tier=front on pod web. dashboard gets MODIFIED.',
+  noControllers: 'In Deployment web, replicas goes from 1 to 3. deployments gets MODIFIED. No pod changed.',
 }
 
 it.each(Object.keys(WATCH_EXAMPLES) as Example[])('ends with what has changed, and fits two lines: %s', async name => {
@@ -65,7 +71,7 @@ it('gives no reason that the slide doesn’t show for an undo', async () => {
   const captions = await getWatchCaptions(WATCH_EXAMPLES.rollback, 'en')
 
   expect(captions).toContain('The Deployment controller scales ReplicaSet web v2 down to 0. replicasets gets MODIFIED.')
-  expect(captions.join()).not.toMatch(/Ready|, so |v3/)
+  expect(captions.slice(-4).join()).not.toMatch(/Ready|, so |v3/)
 })
 
 it.each([

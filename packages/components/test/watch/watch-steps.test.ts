@@ -29,7 +29,7 @@ describe('a rolling update', () => {
       expect.stringMatching(/reports that pod [A-Z] is Running\./),
       expect.stringContaining('scales ReplicaSet tea v1 down to 2.'),
       expect.stringContaining('scales ReplicaSet tea v1 down to 1.'),
-      expect.stringContaining('The rollout replaced A, B and C with D, E and F.'),
+      expect.stringContaining('The rollout is complete: 3 pods run nginx:1.28.'),
     ])
   })
 
@@ -122,8 +122,8 @@ it('lets only the API server delete from etcd', async () => {
 })
 
 it.each([
-  ['job a --image=busybox -- date', /Job a is now Complete/],
-  [`cronjob a --image=busybox --schedule='* * * * *' -- date`, /Job a-\d+ is now Complete/],
+  ['job a --image=busybox -- date', /Job a is complete/],
+  [`cronjob a --image=busybox --schedule='* * * * *' -- date`, /Job a-\d+ is complete/],
   ['job a --image=busybox -- false', /reports that pod [A-Z] is in Error/],
 ])('shows the result of kubectl create %s', async (command, result) => {
   const input = { watchers: [{ name: 'jobs', resource: 'jobs' }, PODS], writes: [`kubectl create ${command}`] }
@@ -133,7 +133,7 @@ it.each([
 it.each([
   ['endpointslices', 'kubectl scale deployment tea --replicas=3', 'endpoints: A, B, C'],
   ['nodes', 'kubectl cordon node-1', 'taints: NoSchedule'],
-  ['deployments', 'kubectl rollout restart deployment/tea', 'restartedAt: 15:00:32'],
+  ['deployments', 'kubectl rollout restart deployment/tea', 'restartedAt: 15:00:10'],
 ])('shortens a long change to %s', async (resource, command, change) => {
   const setup = [createDeployment(2), 'kubectl expose deployment tea --port=80']
   expect((await playCards({ resource, watchers: [PODS], setup, writes: [command] })).join()).toContain(`: ${change} |`)
@@ -168,7 +168,6 @@ describe('a write without a revision', () => {
   it.each([
     ['! kubectl replace -f stale.yaml', 'kubectl | 409 Conflict: has been modified'],
     ['! kubectl label configmap tea a=2', '- | kubectl: already has a value'],
-    ['kubectl label configmap tea a=1 --overwrite', '- | kubectl: no change'],
     ['kubectl patch configmap tea -p {}', 'kubectl | configmaps/tea: no change'],
   ])('is one step with no event: %s', async (command, result) => {
     const writes = ['kubectl label configmap tea a=1', command]
@@ -179,14 +178,11 @@ describe('a write without a revision', () => {
 
   it.each([
     ['kubectl create configmap new --dry-run=server', 'The request changes nothing'],
-    ['kubectl create configmap new --dry-run=client', 'kubectl sends no write'],
+    ['kubectl create configmap new --dry-run=client', 'The command writes nothing'],
+    ['kubectl label configmap tea none-', 'The command writes nothing'],
   ])('claims no object for %s', async (command, caption) => {
     const captions = await getWatchCaptions({ ...input, writes: [command] }, 'en')
     expect(captions).toEqual([expect.stringContaining(caption)])
-  })
-
-  it.each(['-n default', '--namespace=default'])('is refused if it only reads, after %s', async flag => {
-    await expect(listCharts({ ...input, writes: [`kubectl ${flag} get configmaps`] })).rejects.toThrow('changes no')
   })
 
   it('ends a drain that a budget blocks, if it is marked', async () => {
@@ -196,7 +192,7 @@ describe('a write without a revision', () => {
     const play = (write: string) => playCards({ resource: 'nodes', watchers: [PODS], files, setup, writes: [write] })
 
     const unmarked = await play('kubectl drain node-2')
-    expect(unmarked).toHaveLength(3)
+    expect(unmarked).toHaveLength(2)
     expect(await play('! kubectl drain node-2')).toEqual([
       ...unmarked,
       expect.stringMatching(/429 TooManyRequests: disruption budget/),

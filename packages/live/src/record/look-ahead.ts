@@ -36,8 +36,8 @@ type Future = Pick<CommandEffects, 'states' | 'facts' | 'writes'> & { end: numbe
 
 /** A container can start or stop answering without any change in the API server. */
 const POLL_MS = 1_000
-/** A CronJob never lets the cluster settle. This shows two runs of one that starts every minute. */
-const CRON_JOB_MS = 120_000
+/** A CronJob never lets the cluster settle, and a failing Job only late. This shows two runs a minute apart. */
+const JOB_MS = 120_000
 const STILL_CHANGING = 'the cluster is still changing after 10 minutes. Add "sleep SECONDS" after the command'
 
 function isPollDue({ state, lastChange, commandEnd }: Settling, now: number): boolean {
@@ -51,8 +51,9 @@ function findEnd(settling: Settling, now: number, { deadline, endsAtPause }: Loo
   if (deadline !== undefined) return endsAtPause && hasPaused(settling, now) ? settled : deadline
   if (!isEndless(settling)) return settled
 
-  if (!Object.values(settling.state.workloads).some(({ schedule }) => schedule)) throw new CommandError(STILL_CHANGING)
-  return settling.commandEnd + CRON_JOB_MS
+  if (!Object.values(settling.state.workloads).some(({ kind }) => kind.endsWith('Job')))
+    throw new CommandError(STILL_CHANGING)
+  return settling.commandEnd + JOB_MS
 }
 
 /** @throws {CommandError} if the cluster doesn't settle, or gets too many pods */

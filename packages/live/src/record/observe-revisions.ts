@@ -1,4 +1,4 @@
-/** Reads etcd's revisions from the watch caches, and the request that caused each from the trace. */
+/** Reads etcd's revisions from the watch caches, and each one's request and events from the trace. */
 import type { Simulation } from '#cluster/simulation'
 import type { Revision, WriteRequest } from './recording.ts'
 import { getApiServer } from '#cluster/apiserver'
@@ -26,7 +26,10 @@ export function getCurrentRevision(cluster: Simulation): number {
  * A request can make the API server write another resource: admission charges a quota, an eviction updates its budget,
  * and a deleted CRD takes its objects along.
  */
-function findWriter(request: WriteRequest | undefined, { resource, type }: Omit<Revision, 'request'>): WriteRequest {
+function findWriter(
+  request: WriteRequest | undefined,
+  { resource, type }: Pick<Revision, 'resource' | 'type'>,
+): WriteRequest {
   if (!request) return LEASE_EXPIRY
   if (request.resource.split('/')[0] === resource) return request
 
@@ -35,12 +38,12 @@ function findWriter(request: WriteRequest | undefined, { resource, type }: Omit<
   return { client, verb: type === 'ADDED' ? 'create' : 'delete', resource }
 }
 
-/** The cluster's trace must be whole. */
 export function observeRevisions(cluster: Simulation): Observer<Revision> {
   const transactions: WriteRequest[] = []
   const requests = new Map<number, WriteRequest>()
   const lastRevisions = new Map(listCaches(cluster).map(({ resource, revision }) => [resource, revision]))
-  const events: Omit<Revision, 'request'>[] = []
+  const events: Omit<Revision, 'request' | 'sent'>[] = []
+  const sent = new Map<number, Revision['sent']>()
   let lastMessage = 0
 
   /** etcd answers transactions in order. One that changes nothing repeats the revision before it. */
@@ -49,11 +52,20 @@ export function observeRevisions(cluster: Simulation): Observer<Revision> {
     const messages = newest > lastMessage ? cluster.trace.slice(lastMessage - newest) : []
     lastMessage = newest
 
-    for (const { kind, summary } of messages) {
+    for (const { kind, to, summary } of messages) {
+      if (kind === 'WatchEvent' && summary.name !== undefined) {
+        const revision = Number(summary.resourceVersion)
+        sent.set(revision, { ...sent.get(revision), [to]: String(summary.type) })
+      }
+
       if (kind === 'Txn') transactions.push(summary as unknown as WriteRequest)
       if (kind !== 'TxnResponse') continue
 
-      const { client, by, verb, resource } = transactions.shift()!
+      // A large cluster's trace has lost its first messages.
+      const transaction = transactions.shift()
+      if (!transaction) continue
+
+      const { client, by, verb, resource } = transaction
       const revision = Number(summary.revision)
       if (summary.succeeded && !requests.has(revision)) requests.set(revision, { client, by, verb, resource })
     }
@@ -81,7 +93,11 @@ export function observeRevisions(cluster: Simulation): Observer<Revision> {
     return events
       .splice(0)
       .sort((a, b) => a.number - b.number)
-      .map(event => ({ ...event, request: findWriter(requests.get(event.number), event) }))
+      .map(event => ({
+        ...event,
+        request: findWriter(requests.get(event.number), event),
+        sent: sent.get(event.number) ?? {},
+      }))
   }
 
   return { update, take }

@@ -29,6 +29,8 @@ export interface CommandRequest extends Pick<ApiWrite, 'verb' | 'resource' | 'na
   status: number
   /** For a refusal, as in `Conflict`. */
   reason?: string
+  /** The message of a refusal's first cause. It can quote a value. */
+  cause?: string
 }
 
 /** A change between two successive states. */
@@ -135,14 +137,6 @@ export interface ShownOutcome {
   message?: string
 }
 
-/** A field that the simulator ignores. It is for the author, and may quote a value. */
-export interface UnmodelledWarning {
-  message: string
-  field: string
-  /** Set if the command names only one of the files. */
-  file?: string
-}
-
 /** What a picture may show of a command. */
 export interface ShownCommand {
   /** The command as one line, without its input. */
@@ -154,7 +148,6 @@ export interface ShownCommand {
   /** The value of `--as`. */
   user?: string
   outcome: ShownOutcome
-  warnings: UnmodelledWarning[]
 }
 
 export interface CommandRecord extends CommandEffects {

@@ -70,6 +70,8 @@ export interface WatchPanelsChart {
   apiServer?: 'running' | 'stopped'
   /** Empty for a step that no command has caused. */
   command: string
+  /** What the command printed, unless that only repeats its effect. */
+  output?: { lines: readonly string[]; isError: boolean }
   /** The command's index in `writes`. The PDF has each command's last step. */
   writeIndex?: number
   cards: readonly WatchCard[]

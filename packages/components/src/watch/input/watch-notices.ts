@@ -4,7 +4,7 @@ export const STALL_NOTICES = {
     'not modelled: a volume provisioner, so the claim stays unbound. Create a matching PersistentVolume in setup',
   election: 'not modelled: the Leases of the scheduler and the controllers. Create and patch a Lease with kubectl',
   cloud: 'not modelled: a cloud load balancer, so the Service gets no external IP',
-  metrics: 'not modelled: metrics, so the autoscaler only enforces its bounds. Show the scaling with kubectl scale',
+  metrics: 'not modelled: metrics other than CPU utilization, so the autoscaler only enforces its bounds. Scale on CPU',
   admission:
     'not modelled: evictions for a critical pod, or endless rejections, so a pod stays Pending. Make it fit its node',
 }

@@ -4,20 +4,21 @@ import type { ChartCanvas } from '#scenes/charts'
 import type { Box, LocalizedFrame, Motion } from '#scenes/shapes'
 import type { Card, PanelsChart, PanelsLayout, Row } from './layout.ts'
 import type { Beat } from './timing.ts'
-import { centreLabel, createLabel, fadeIn, fillBox, LEAD, morph } from '#scenes/charts'
-import { apiServerFill, createCross, getColour, ink, paper, splitInTwoLines } from '#scenes/shapes'
+import { centreLabel, createLabel, fadeIn, fillBox, LEAD, morph, wrapOutput } from '#scenes/charts'
+import { apiServerFill, createCross, createText, getColour, ink, paper, splitInTwoLines } from '#scenes/shapes'
 import { API_TITLE_HEIGHT, drawArrows } from './draw-arrows.ts'
 import { drawEtcd, formatRevisions, layOutCards, selectFittingCards } from './draw-etcd.ts'
 import { drawPanel, layOutRows } from './draw-panel.ts'
 import { drawWindow } from './draw-window.ts'
 import { layOutPanels } from './layout.ts'
-import { drawFittedText, MIN_SIZE } from './text.ts'
+import { drawFittedText, LINE_HEIGHT, MIN_SIZE } from './text.ts'
 import { findBeat, planBeats } from './timing.ts'
 
 /** Earlier rows and cards make room before anything else moves. */
 const SCROLL = morph(0, LEAD)
 /** In px. */
 const API_BASELINES = [16, 33]
+const OUTPUT = { x: 12, baseline: 18 }
 const CROSS = { radius: 13, offset: 62 }
 
 /** Each step is drawn by itself, and a layout measures all of them. */
@@ -56,6 +57,20 @@ function drawBanner(canvas: ChartCanvas, text: string, box: Box): void {
   canvas.add('banner', box, [frame, drawFittedText(box, [{ text, style }])])
 }
 
+function drawOutput(canvas: ChartCanvas, { lines, isError }: NonNullable<PanelsChart['output']>, box: Box): void {
+  const style = {
+    size: MIN_SIZE,
+    mono: true,
+    fill: isError ? getColour('failure', 'soft') : getColour('kubectl', 'on'),
+  }
+  // SVG collapses ordinary spaces.
+  const texts = wrapOutput(lines, box.w).map((line, row) =>
+    createText(box.x + OUTPUT.x, box.y + OUTPUT.baseline + row * LINE_HEIGHT, line.replaceAll(' ', '\u00A0'), style),
+  )
+
+  canvas.add('output', box, [fillBox(box, { r: 6, fill: getColour('kubectl') }), texts], fadeIn(0))
+}
+
 function animateCard(beats: readonly Beat[], card: Card): Motion {
   const time = beats.find(beat => beat.card === card)?.times.store
   return time ? fadeIn(...time) : SCROLL
@@ -73,6 +88,7 @@ export function drawWatchPanels(canvas: ChartCanvas, chart: PanelsChart, frames:
 
   const command = { text: `$ ${chart.command}`, style: { mono: true, fill: ink } }
   if (chart.command) canvas.add('command', layout.command, drawFittedText(layout.command, [command]), fadeIn(0))
+  if (chart.output) drawOutput(canvas, chart.output, layout.output)
   if (chart.banner) drawBanner(canvas, chart.banner, layout.banner)
 
   drawEtcd(canvas, layout.etcd, cards, card => animateCard(beats, card))
@@ -95,7 +111,8 @@ const joinWords = (words: readonly (string | false | undefined)[], separator = '
   words.filter(Boolean).join(separator)
 
 /** The command, etcd's cards and each panel's rows as text, one per line. */
-export function describeWatchPanels({ banner, command, cards, panels }: PanelsChart, translate: Translate): string {
+export function describeWatchPanels(chart: PanelsChart, translate: Translate): string {
+  const { banner, command, output, cards, panels } = chart
   const describeCard = (card: Card) => {
     const { subject, details, writer, kind, isCompacted } = card
     const number = formatRevisions(card)
@@ -116,7 +133,13 @@ export function describeWatchPanels({ banner, command, cards, panels }: PanelsCh
   })
 
   return joinWords(
-    [banner, command, cards.length > 0 && `etcd: ${cards.map(describeCard).join('. ')}.`, ...panelLines],
+    [
+      banner,
+      command,
+      ...(output?.lines ?? []),
+      cards.length > 0 && `etcd: ${cards.map(describeCard).join('. ')}.`,
+      ...panelLines,
+    ],
     '\n',
   )
 }

@@ -4,7 +4,7 @@ import type { WatchPanelsChart } from '#scenes/frames'
 import type { Box } from '#scenes/shapes'
 import type { TableLayout } from './table-layout.ts'
 import { sum } from '#compiler/sum'
-import { createBox } from '#scenes/charts'
+import { createBox, wrapOutput } from '#scenes/charts'
 import { VIEW_SIZE } from '#scenes/size'
 import { isRequiredCard, measureCardsHeight, measureCardWidth } from './draw-etcd.ts'
 import { listOpenPanels } from './open-panel.ts'
@@ -14,6 +14,7 @@ import {
   MARGIN,
   measureBody,
   measureCommands,
+  measureOutput,
   measureTitle,
   MIN_ROW_HEIGHT,
   PANEL_PADDING,
@@ -38,6 +39,8 @@ export interface PanelLayout {
 
 export interface PanelsLayout {
   command: Box
+  /** Below the command. It has no height if there is none. */
+  output: Box
   banner: Box
   etcd: Box
   /** For a watch on etcd, it is only the space for the arrows. */
@@ -71,8 +74,7 @@ function measureEtcdWidth(charts: readonly PanelsChart[], available: number): nu
   return Math.floor(Math.min(cards + 1, ETCD_WIDTH.max, Math.max(getRest('preferred'), narrowest)))
 }
 
-function stackPanels(charts: readonly PanelsChart[], area: Box): PanelLayout[] {
-  const { panels } = charts[0]!
+function stackPanels(charts: readonly PanelsChart[], { panels }: PanelsChart, area: Box): PanelLayout[] {
   const frames = sum(panels.map(({ titleLines }) => measureTitle(titleLines) + 2 * PANEL_PADDING + GAP)) - GAP
   const lines = sum(panels.map(countLines))
   const lineHeight = Math.min(Math.max((area.h - frames) / lines, MIN_ROW_HEIGHT), MAX_ROW_HEIGHT)
@@ -91,12 +93,15 @@ function stackPanels(charts: readonly PanelsChart[], area: Box): PanelLayout[] {
   })
 }
 
-function layOutSlide(charts: readonly PanelsChart[]): PanelsLayout {
+/** An output takes its height from etcd and the panels. */
+function layOutSlide(charts: readonly PanelsChart[], chart: PanelsChart): PanelsLayout {
   const { width, height } = VIEW_SIZE
   const { banner, apiServer } = charts[0]!
   const commands = charts.map(({ command }) => command)
-  const top = measureCommands(commands)
-  const bodyHeight = measureBody(commands, banner !== undefined)
+  const commandHeight = measureCommands(commands)
+  const outputHeight = measureOutput(chart.output?.lines)
+  const top = commandHeight + outputHeight
+  const bodyHeight = measureBody(commands, banner !== undefined) - outputHeight
 
   const apiWidth = apiServer ? API.w : API.absentWidth
   const available = width - 2 * MARGIN - apiWidth - 2 * API.gap
@@ -104,11 +109,12 @@ function layOutSlide(charts: readonly PanelsChart[]): PanelsLayout {
   const api = createBox(etcd.x + etcd.w + API.gap, top, apiWidth, bodyHeight)
 
   return {
-    command: createBox(0, 0, width, top - GAP),
+    command: createBox(0, 0, width, commandHeight - GAP),
+    output: createBox(0, commandHeight, width, Math.max(outputHeight - GAP, 0)),
     banner: createBox(MARGIN, height - MARGIN - BANNER_HEIGHT + GAP, width - 2 * MARGIN, BANNER_HEIGHT - GAP),
     etcd,
     api,
-    panels: stackPanels(charts, createBox(api.x + api.w + API.gap, top, available - etcd.w, bodyHeight)),
+    panels: stackPanels(charts, chart, createBox(api.x + api.w + API.gap, top, available - etcd.w, bodyHeight)),
   }
 }
 
@@ -130,7 +136,9 @@ function layOutPhone(charts: readonly PanelsChart[], width: number): PanelsLayou
   const { gutter, gap, lineHeight } = PHONE
   const { banner, apiServer, panels } = charts[0]!
   const commands = charts.map(({ command }) => command)
-  const top = measureCommands(commands, width)
+  const commandHeight = measureCommands(commands, width)
+  const outputHeights = charts.map(({ output }) => measureOutput(output && wrapOutput(output.lines, width)))
+  const top = commandHeight + Math.max(...outputHeights)
   const innerWidth = width - 2 * gutter
   const style = chooseStyle(listAllVersions(charts), innerWidth)
 
@@ -167,8 +175,9 @@ function layOutPhone(charts: readonly PanelsChart[], width: number): PanelsLayou
     })
   }
 
-  return listOpenPanels(charts).map(openPanel => ({
-    command: createBox(0, 0, width, top - GAP),
+  return listOpenPanels(charts).map((openPanel, step) => ({
+    command: createBox(0, top - commandHeight - outputHeights[step]!, width, commandHeight - GAP),
+    output: createBox(0, top - outputHeights[step]!, width, Math.max(outputHeights[step]! - GAP, 0)),
     banner: createBox(MARGIN, panelsTop + panelsHeight, width - 2 * MARGIN, bannerHeight),
     etcd,
     api: createBox(MARGIN, etcd.y + etcd.h + gap, width - 2 * MARGIN, apiServer ? PHONE.apiHeight : 0),
@@ -176,10 +185,14 @@ function layOutPhone(charts: readonly PanelsChart[], width: number): PanelsLayou
   }))
 }
 
-/** Nothing moves between steps, except for the panels that a phone opens and closes. */
+/** Nothing moves between steps, except to make room for an output, and the panels that a phone opens and closes. */
 export function layOutPanels(charts: readonly PanelsChart[], width: number): PanelsLayout[] {
   if (width < VIEW_SIZE.width) return layOutPhone(charts, width)
 
-  const layout = layOutSlide(charts)
-  return charts.map(() => layout)
+  const layouts = new Map<number, PanelsLayout>()
+  return charts.map(chart => {
+    const lines = chart.output?.lines.length ?? 0
+    if (!layouts.has(lines)) layouts.set(lines, layOutSlide(charts, chart))
+    return layouts.get(lines)!
+  })
 }

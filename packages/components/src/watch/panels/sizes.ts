@@ -29,4 +29,14 @@ export function measureBody(commands: readonly string[], hasBanner: boolean): nu
 
 export const measureTitle = (lines: number): number => TITLE_HEIGHT + (lines - 1) * MIN_ROW_HEIGHT
 
+/** What the panels need for one row each. */
+export function measureMinBody(panelCount: number): number {
+  return panelCount * (measureTitle(1) + 2 * PANEL_PADDING + MIN_ROW_HEIGHT + GAP) - GAP
+}
+
+/** The height of a command's output, with the gap below it. */
+export function measureOutput(lines: readonly string[] = []): number {
+  return lines.length > 0 ? lines.length * LINE_HEIGHT + 2 * PANEL_PADDING + GAP : 0
+}
+
 export const measureCard = (lines: number): number => lines * LINE_HEIGHT + CARD_SPACING.padding + CARD_SPACING.gap

@@ -2,8 +2,8 @@
 import type { ContainerStatus } from '#cluster/objects'
 import type { Fold } from './fold-revisions.ts'
 import type { CommandContext } from './list-deliveries.ts'
-import type { Revision } from './list-revisions.ts'
-import type { RecordedWrite } from './record-writes.ts'
+import type { Revision } from '#live/records'
+import type { RecordedWrite } from './recorded-write.ts'
 import type { SelectedStep } from './select-columns.ts'
 import {
   becomesReady,

@@ -1,7 +1,7 @@
 /** Tells what a revision does, so that revisions that do the same can share a step. */
 import type { Unstructured } from '#cluster/apiserver'
 import type { Condition, Node, Pod } from '#cluster/objects'
-import type { Revision } from './list-revisions.ts'
+import type { Revision } from '#live/records'
 import { isKind } from './is-kind.ts'
 import { listChangedFields } from './list-changed-fields.ts'
 

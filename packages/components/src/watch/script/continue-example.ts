@@ -1,39 +1,34 @@
 /** Continues the cluster of the talk's watch after its pod is bound, for the slide's controls. */
 import type { ReplicaSet, Stored } from '#cluster/objects'
 import type { Simulation } from '#cluster/simulation'
-import type { RecordedWrite } from './record-writes.ts'
+import type { Recorder } from '#live/record'
+import type { PodNames, Revision } from '#live/records'
+import type { ConnectedWatcher } from './connect-watcher.ts'
+import type { RecordedWrite } from './recorded-write.ts'
 import type { WatchClient, WatchResponse } from './watch-client.ts'
 import type { ExampleWatcher } from './watch-example-cluster.ts'
-import { getApiServer } from '#cluster/apiserver'
-import { list, pass } from '#cluster/simulation'
-import { getPodLetter } from '#scenes/frames'
-import { getCurrentRevision, listRevisions } from './list-revisions.ts'
+import { list } from '#cluster/simulation'
+import { endSetup, recordCommand } from '#live/record'
+import { assignPodLetters } from '#scenes/frames'
 import { createOnePodDeployment, describeSelector, EXAMPLE_WATCHERS, waitForWrite } from './watch-example-cluster.ts'
 
-/** In simulation time. */
-const POD_START_MS = 10_000
-const RE_POD_LETTER = /(?<=\s|\b(?:po|pods?)\/|metadata\.name=)[A-Z](?=\s|$)/g
+const POD_START_SECONDS = 10
 
-/** The component has its own watch, so its events are read from the trace. It is never offline. */
+/** The component has its own watch, so it gets the events that the API server has sent to it. It is never offline. */
 function followComponent(cluster: Simulation, watcher: ExampleWatcher): WatchClient {
   const { program, client } = watcher
   const events = new Map<number, string>()
   const responses: WatchResponse[] = [{ type: 'LIST', revision: 0, objects: [] }]
 
-  function addEvent(type: string, revision: number): void {
-    const cached = getApiServer(cluster).server.caches.pods!.events.find(event => event.revision === revision)!
-    // A pod that stops matching is sent as it last matched.
-    const object = type === 'DELETED' && cached.type !== type ? cached.previous! : cached.object
+  function receive(revisions: readonly Revision[]): void {
+    for (const revision of revisions) {
+      const type = revision.sent[client]
+      if (!type || revision.resource !== 'pods') continue
 
-    events.set(revision, type)
-    responses.push({ type, revision, objects: [object] })
-  }
-
-  function receive(): void {
-    for (const { kind, to, summary } of cluster.trace) {
-      const revision = Number(summary.resourceVersion)
-      const isPodEvent = kind === 'WatchEvent' && summary.resource === 'pods' && summary.name !== undefined
-      if (isPodEvent && to === client && !events.has(revision)) addEvent(String(summary.type), revision)
+      // A pod that stops matching is sent as it last matched.
+      const object = type === 'DELETED' && revision.type !== type ? revision.previous! : revision.object
+      events.set(revision.number, type)
+      responses.push({ type, revision: revision.number, objects: [object] })
     }
   }
 
@@ -44,25 +39,43 @@ function followComponent(cluster: Simulation, watcher: ExampleWatcher): WatchCli
     events,
     responses,
     receive,
-    disconnect: () => getCurrentRevision(cluster),
-    resume: receive,
-    restart: receive,
+    list: () => responses[0]!,
+    disconnect: () => 0,
+    resume: () => {},
+    restart: () => {},
   }
 }
 
+/** The talk's pods have the same letter on every slide. */
+export function letterExamplePods({ pods }: PodNames): void {
+  const generated = [...pods.values()].filter(({ isGenerated }) => isGenerated)
+  const names = generated.map(({ name }) => name.split('-').at(-1)!)
+  const letters = new Map<string, string>()
+  assignPodLetters(names, letters)
+
+  for (const [index, pod] of generated.entries()) pod.letter = letters.get(names[index]!)
+}
+
 /** Repeats the talk's writes, and records how the kubelet starts the pod. */
-export function startExample(cluster: Simulation): { clients: WatchClient[]; start: RecordedWrite } {
+export async function startExample(
+  recorder: Recorder,
+): Promise<{ watchers: ConnectedWatcher[]; start: RecordedWrite }> {
+  const { cluster } = recorder.run
   const clients = EXAMPLE_WATCHERS.map(watcher => followComponent(cluster, watcher))
-  const emptyRevision = getCurrentRevision(cluster)
 
   createOnePodDeployment(cluster)
   const boundRevision = waitForWrite(cluster, 'MODIFIED').event.revision
-  pass(cluster, POD_START_MS)
-  for (const client of clients) client.receive()
+  endSetup(recorder)
 
-  const revisions = listRevisions(cluster, emptyRevision, 'continues').filter(({ resource }) => resource === 'pods')
+  const record = await recordCommand(recorder, { text: '', seconds: POD_START_SECONDS })
+  for (const client of clients) client.receive(record.revisions)
+  letterExamplePods(recorder.names)
+
+  const revisions = record.revisions.filter(({ resource }) => resource === 'pods')
   const start = {
+    record,
     command: '',
+    podNames: recorder.names,
     earlierRevisions: revisions.filter(({ number }) => number <= boundRevision),
     revisions: revisions.filter(({ number }) => number > boundRevision),
     watchers: clients.map(client => ({
@@ -71,25 +84,7 @@ export function startExample(cluster: Simulation): { clients: WatchClient[]; sta
       received: { before: 0, after: client.responses.length },
     })),
     replicaSets: list<Stored<ReplicaSet>>(cluster, 'replicasets').map(object => ({ number: 0, type: 'ADDED', object })),
-    warnings: [],
-    time: Math.round(cluster.now),
+    related: [],
   }
-  return { clients, start }
-}
-
-/** The generated names of all pods so far, by the talk's letter. */
-export function mapPodLetters({ trace }: Simulation): Map<string, string> {
-  const names = new Set(trace.flatMap(({ summary }) => (summary.resource === 'pods' ? (summary.name ?? []) : [])))
-  const entries = Array.from(names, String).map((name): [string, string] => [
-    getPodLetter(name.split('-').at(-1)!),
-    name,
-  ])
-
-  return new Map(entries.filter(([letter, name]) => !name.endsWith(letter)))
-}
-
-/** Replaces a pod's letter with its name, as in `kubectl delete pod B`. The pod may be gone. */
-export function expandPodLetters(cluster: Simulation, command: string): string {
-  const names = mapPodLetters(cluster)
-  return command.replace(RE_POD_LETTER, letter => names.get(letter) ?? letter)
+  return { watchers: clients.map(client => ({ client, offline: [], needsList: false })), start }
 }

@@ -1,7 +1,7 @@
 /** Counts the pods in a watcher's cache as the ReplicaSet controller does. */
 import type { Pod, ReplicaSet, Stored } from '#cluster/objects'
 import type { Watcher, WatchInput } from '../input/watch-input.ts'
-import type { RecordedWrite } from './record-writes.ts'
+import type { RecordedWrite } from './recorded-write.ts'
 import { compileLabelSelector, matchesSelector } from '#cluster/objects'
 import { ALL_NAMESPACES } from '../input/watch-input.ts'
 import { findResult } from './classify-revision.ts'
@@ -24,7 +24,7 @@ function findCountedSet(input: WatchInput, recording: readonly RecordedWrite[], 
   if (!watcher || identifyComponent(client, input.watchers)?.by !== 'replicaset-controller') return undefined
 
   const versions = recording
-    .flatMap(({ replicaSets = [] }) => replicaSets.map(({ object }) => object))
+    .flatMap(({ replicaSets }) => replicaSets.map(({ object }) => object))
     .filter(
       ({ metadata, spec }) => spec.replicas! > 0 && [ALL_NAMESPACES, metadata.namespace].includes(watcher.namespace),
     )
@@ -39,7 +39,7 @@ function findReplicaSet(
   uid: string,
   revision: number,
 ): Stored<ReplicaSet> | undefined {
-  const versions = recording.flatMap(({ replicaSets = [] }, index) =>
+  const versions = recording.flatMap(({ replicaSets }, index) =>
     replicaSets.filter(({ number }) => number > 0 || index === 0),
   )
   const latest = versions.findLast(({ number, object }) => number <= revision && object.metadata.uid === uid)

@@ -2,7 +2,7 @@
 import type { Text, WatchCard, WatchPanel, WatchPanelsChart } from '#scenes/frames'
 import type { StoryCard, WatchStory } from './watch-story.ts'
 import { sum } from '#compiler/sum'
-import { GAP, measureBody, measureCard, TITLE_HEIGHT } from '../panels/sizes.ts'
+import { GAP, measureBody, measureCard, measureMinBody, measureOutput, TITLE_HEIGHT } from '../panels/sizes.ts'
 import { foldItems, PRIORITY } from './fold-items.ts'
 import { createPanel, sizePanels } from './fold-rows.ts'
 import { estimateText } from './watch-story.ts'
@@ -45,15 +45,27 @@ function createCards(story: WatchStory, step: number, panels: readonly WatchPane
   })
 }
 
+/** Four panels leave room for fewer lines than a scene block has. */
+function fitOutput(output: WatchPanelsChart['output'], height: number): WatchPanelsChart['output'] {
+  if (!output || measureOutput(output.lines) <= height) return output
+
+  const fitting = output.lines.filter((_, index) => measureOutput(output.lines.slice(0, index + 2)) <= height)
+  return { ...output, lines: [...fitting, '…'] }
+}
+
 export function createCharts(story: WatchStory): WatchPanelsChart[] {
   const { steps, banner } = story
   const commands = steps.map(({ command }) => command)
-  const height = measureBody(commands, banner !== undefined)
-  const sizes = sizePanels(story, height)
+  const fullHeight = measureBody(commands, banner !== undefined)
+  const fullSizes = sizePanels(story, fullHeight)
 
   return steps.map((storyStep, step) => {
     const { focus, mentioned, ...fields } = storyStep
+    const output = fitOutput(storyStep.output, fullHeight - measureMinBody(story.panels.length))
+    const height = fullHeight - measureOutput(output?.lines)
+    const sizes = output ? sizePanels(story, height) : fullSizes
+
     const panels = story.panels.map((panel, index) => createPanel(story, panel, sizes[index]!, step))
-    return { type: 'watch-panels', ...fields, banner, panels, cards: createCards(story, step, panels, height) }
+    return { type: 'watch-panels', ...fields, output, banner, panels, cards: createCards(story, step, panels, height) }
   })
 }

@@ -1,8 +1,9 @@
 /** Says in a few words what a revision has changed: `label app removed`, `replicas: 2 → 1`, `Running, 2 restarts`. */
 import type { Phrase, Text } from '#scenes/frames'
 import type { ChangedField } from './list-changed-fields.ts'
-import type { Revision } from './list-revisions.ts'
+import type { Revision } from '#live/records'
 import type { ObjectPrinter, StepContext } from './print-objects.ts'
+import { MASK } from '#cluster/privacy'
 import {
   endsGracePeriod,
   gainsReplicaFailure,
@@ -14,7 +15,7 @@ import { summarizeRevisions } from './describe-revisions.ts'
 import { findLabelKey, shortenFieldPath } from './list-changed-fields.ts'
 import { listEndpoints } from './list-endpoints.ts'
 import { createPhrase } from './phrases.ts'
-import { HIDDEN, NONE } from './public-values.ts'
+import { NONE } from './public-values.ts'
 
 /** In characters: one line of a card. */
 const MAX_LENGTH = 24
@@ -25,10 +26,10 @@ const RE_MAIN_FIELD = /\.(?:image|replicas)$/
 const createCard = (key: string, params?: Phrase['params']) => createPhrase(`cards.${key}`, params)
 
 function formatChange(name: string, before: string | undefined, after: string): string {
-  if (after === HIDDEN) return name
+  if (after === MASK) return name
 
   const transition = `${name}: ${before} → ${after}`
-  const hasBefore = before && ![NONE, HIDDEN].includes(before) && transition.length <= MAX_LENGTH
+  const hasBefore = before && ![NONE, MASK].includes(before) && transition.length <= MAX_LENGTH
   return hasBefore ? transition : `${name}: ${after}`
 }
 

@@ -3,11 +3,12 @@ import type { Unstructured } from '#cluster/apiserver'
 import type { Text, WatchCell } from '#scenes/frames'
 import type { ObjectColumn } from './list-columns.ts'
 import type { ClientWatch } from './list-deliveries.ts'
-import type { Revision } from './list-revisions.ts'
+import type { Revision } from '#live/records'
 import type { ObjectPrinter } from './print-objects.ts'
 import type { ObjectCache } from './replay-responses.ts'
 import type { WatchResponse } from './watch-client.ts'
 import type { StoryRow } from './watch-story.ts'
+import { MASK } from '#cluster/privacy'
 import { fillLines } from '#base/lines'
 import { sum } from '#compiler/sum'
 import { ALL_NAMESPACES } from '../input/watch-input.ts'
@@ -15,9 +16,8 @@ import { PRIORITY } from './fold-items.ts'
 import { groupBy } from './group-by.ts'
 import { findShortName } from './label-objects.ts'
 import { addNamespace, getObjectId } from './name-objects.ts'
-import { HIDDEN } from './public-values.ts'
 import { compareCaches, replayResponses } from './replay-responses.ts'
-import { createPanelPhrase } from './watch-story.ts'
+import { createPanelPhrase, UNNAMED } from './watch-story.ts'
 
 /** How one watch's objects are shown. */
 export interface WatchTable {
@@ -110,7 +110,7 @@ export function describeEvent(table: WatchTable, response: WatchResponse, step: 
     step,
     priority: type === 'MODIFIED' ? rankChange(table, cells) : PRIORITY.essential,
     label: type,
-    text: name ?? '…',
+    text: name ?? UNNAMED,
     cells,
     revision: response.revision,
     note: type === 'DELETED' && isConverted ? createPanelPhrase('unmatched') : undefined,
@@ -141,7 +141,7 @@ export function describeList(table: WatchTable, response: WatchResponse, step: n
     })
 
   const isOmitted = ({ text }: WatchCell, column: number) =>
-    text === HIDDEN || (columns[column]!.header === 'NODE' && response.objects.length > MAX_PODS_WITH_NODES)
+    text === MASK || (columns[column]!.header === 'NODE' && response.objects.length > MAX_PODS_WITH_NODES)
   const listShownCells = (object: Unstructured) =>
     listCells(table, object, before.get(getObjectId(object))).map((cell, column) =>
       isOmitted(cell, column) && !cell.isChanged ? { text: '' } : cell,

@@ -1,43 +1,43 @@
-/** The last caption, which compares the first state of the watched objects with the last, and says what hasn't changed. */
-import type { Phrase } from '#scenes/frames'
-import type { Finding } from './explain-lifecycle.ts'
-import type { Revision } from './list-revisions.ts'
+/** The caption of a command's last step, which the PDF prints: the narrator's summary, and what only a watch shows. */
+import type { Statement } from '#live/narrate'
+import type { Revision } from '#live/records'
 import type { StepContext } from './print-objects.ts'
-import type { RecordedWrite } from './record-writes.ts'
+import type { RecordedWrite } from './recorded-write.ts'
+import { MASK } from '#cluster/privacy'
 import { resourceTypes } from '#cluster/apiserver'
-import { describeConstancy } from './compare-object.ts'
-import { explainAlike, explainChanges } from './explain-changes.ts'
-import { createOutcome } from './explain-state.ts'
+import { narrate } from '#live/narrate'
+import { isDirect } from './classify-command.ts'
+import { isResize, startsTerminating } from './classify-revision.ts'
+import { countReplicas } from './count-replicas.ts'
+import { createOutcome, explainEndpoints, listLatest } from './explain-state.ts'
+import { explainWrite } from './explain-write.ts'
 import { groupBy } from './group-by.ts'
-import { listHistories, listLastWrites } from './list-histories.ts'
-import { formatKind } from './name-objects.ts'
-import { joinSentences, nameWatchers, selectFitting } from './sentences.ts'
-import { explainWatchers } from './watch-captions.ts'
+import { formatKind, listVersions } from './name-objects.ts'
+import { isConverted } from './rank-revisions.ts'
+import { nameObjects, toStatement } from './sentences.ts'
+import { explainDelivery } from './watch-captions.ts'
 
 interface Outcome {
-  phrase: Phrase
-  /** Those whose rows it is about. The first gets the highlight. */
-  revisions: Revision[]
+  statements: Statement[]
+  /** The row that it is about, if that isn't the step's own. */
+  revision?: Revision
 }
 
-const MAX_SENTENCES = 3
-/** The findings that say most come first. */
-const RANKS = [
-  /\.(?:unschedulable|rejected|replica-failure)$/,
-  /\.restarts$/,
-  /\.(?:counted|surplus|rollout|same-name)$/,
-  /^conversion$/,
-  /./,
-]
+/** What the step would say by itself, and about which revisions. */
+interface LastStep {
+  statements: readonly Statement[]
+  main: readonly Revision[]
+}
+
+const REPLICA_SET_CONTROLLER = 'replicaset-controller'
+/** The kinds that the narrator follows. */
+const RE_NARRATED_KIND = /^(?:Pod|Node|Deployment|(?:Replica|Stateful|Daemon)Set|(?:Cron)?Job)$/
+/** What a step says about a selector or an obstacle matters more than a summary. */
+const RE_KEPT_KEY = /\.(?:left|entered|converted|unschedulable|rejected|replica-failure)$/
 /** A caption calls these commands by their verb. */
 const RE_COMMAND_VERB = /(?<= )(?:patch|label|annotate|cordon|taint)(?= )/
 
-const getRank = ({ phrase, isConversion }: Finding) =>
-  RANKS.findIndex(pattern => pattern.test(isConversion ? 'conversion' : phrase.key))
-
-function changesKind(writes: readonly RecordedWrite[], kind: string): boolean {
-  return writes.some(({ revisions }) => revisions.some(({ object }) => object.kind === kind))
-}
+const changesKind = ({ revisions }: RecordedWrite, kind: string) => revisions.some(({ object }) => object.kind === kind)
 
 /** A custom kind's name may come from a file, so it has the author's plural. */
 function nameKind({ input, write }: StepContext, kind: string): string {
@@ -45,104 +45,124 @@ function nameKind({ input, write }: StepContext, kind: string): string {
   return resourceTypes.some(type => type.kind === kind) ? formatKind({ kind }) : resource
 }
 
-/** "The patch changed no pod", if the command before the last left alone the objects that the last one changes. */
-function explainPreviousCommand(context: StepContext, kind: string | undefined): Phrase[] {
-  const { recording } = context.printer
-  const writes = listLastWrites(recording.slice(0, -listLastWrites(recording).length))
-  const previous = writes[0]
-  if (!kind || !previous || previous.action || previous.noRevision || changesKind(writes, kind)) return []
+/** "The patch changed no pod", if this command changes a kind that the write before it left alone. */
+function explainContrast(context: StepContext): Statement[] {
+  const { write, printer } = context
+  const previous = printer.recording[printer.recording.indexOf(write) - 1]
+  const [verb] = RE_COMMAND_VERB.exec(previous?.command ?? '') ?? []
+  if (!previous || !verb || previous.noRevision || write.command.includes(` ${verb} `)) return []
 
-  const [verb] = RE_COMMAND_VERB.exec(previous.command) ?? []
-  const isDistinct = verb && !listLastWrites(recording)[0]!.command.includes(` ${verb} `)
-  return [createOutcome('untouched', { kind: nameKind(context, kind), verb: isDistinct ? verb : 'previous' })]
+  const watcher = write.watchers.find(({ kind }) => changesKind(write, kind) && !changesKind(previous, kind))
+  return watcher ? [toStatement(0, createOutcome('untouched', { kind: nameKind(context, watcher.kind), verb }))] : []
 }
 
-/** The watched kinds that no command has changed, and then those that only the last one has left alone. */
-function explainIdleKinds(context: StepContext, hasContrast: boolean): Phrase[] {
-  const { recording } = context.printer
-  const kinds = [...new Set(context.write.watchers.map(({ kind }) => kind))]
-  const idle = kinds.filter(kind => !changesKind(recording, kind))
-  const resting = kinds.filter(
-    kind => !hasContrast && !idle.includes(kind) && !changesKind(listLastWrites(recording), kind),
+/** The watched kinds that no command so far has changed, or that this write leaves alone. */
+function explainIdleKinds(context: StepContext): Statement[] {
+  const { write, printer } = context
+  const earlier = printer.recording.slice(0, printer.recording.indexOf(write))
+  const kinds = [...new Set(write.watchers.map(({ kind }) => kind))].filter(kind => !changesKind(write, kind))
+
+  return kinds.flatMap(kind => {
+    const params = { kind: nameKind(context, kind), verb: 'other' }
+    if (!earlier.some(other => changesKind(other, kind))) return toStatement(1, createOutcome('unchanged', params))
+    return write.action ? [] : toStatement(2, createOutcome('untouched', params))
+  })
+}
+
+/** Gives the count in the ReplicaSet controller's panel as the reason, if it accounts for all of that controller's pods. */
+function explainCount({ input, write, printer }: StepContext): Outcome | undefined {
+  const writes = write.revisions.filter(
+    revision =>
+      revision.object.kind === 'Pod' &&
+      revision.request.by === REPLICA_SET_CONTROLLER &&
+      (revision.type === 'ADDED' || startsTerminating(revision)),
   )
+  const [first] = writes
+  const count = first && countReplicas(input, printer.recording, first.number - 1)
+  const isCreation = first?.type === 'ADDED'
+  if (!count || count.desired !== count.current + (isCreation ? writes.length : -writes.length)) return undefined
 
-  return [
-    ...idle.map(kind => createOutcome('unchanged', { kind: nameKind(context, kind) })),
-    ...resting.map(kind => createOutcome('untouched', { kind: nameKind(context, kind), verb: 'last' })),
-  ]
-}
+  const objects = nameObjects(printer, listLatest(writes), { isBare: true })
+  const row = write.revisions
+    .filter(({ number }) => number < first.number)
+    .findLast(revision => revision.object.kind === 'Pod' || isResize(revision) || isDirect(revision))
+  // A controller that was stopped has its count from a list.
+  const isMissed = row?.object.kind === 'Pod' && !write.watchers.some(({ events }) => events.has(row.number))
 
-/** Names the watchers that got the events of some commands only when they resumed. */
-function explainCatchUp({ input, printer }: StepContext): Phrase[] {
-  const names = printer.recording.flatMap(({ watchers }) =>
-    watchers.flatMap(({ resumes, isExpired, received }, index) =>
-      resumes && !isExpired && received.after > received.before ? input.watchers[index]!.name : [],
-    ),
-  )
-  return names.length > 0 ? [createOutcome('caught-up', nameWatchers([...new Set(names)]))] : []
-}
-
-/** A command's only revision is described by its events, unless it is just MODIFIED for all. */
-function explainSoleRevision(context: StepContext, revisions: readonly Revision[]): Finding[] {
-  const phrases = revisions.length === 1 ? explainWatchers(context, revisions, false) : []
-  if (phrases.every(({ key }) => key === 'reasons.modified')) return []
-
-  return phrases.map(phrase => ({ phrase, revision: revisions[0]!, start: revisions[0]!.number }))
-}
-
-/** `context` is that of the last command. Returns undefined if the caption of its last step says it best. */
-export function explainOutcome(context: StepContext): Outcome | undefined {
-  const { input, write, printer } = context
-  const writes = listLastWrites(printer.recording)
-  const revisions = writes.flatMap(({ revisions }) => revisions)
-  const isIdleAction = revisions.length === 0 && write.action?.verb !== 'sleep'
-  if (input.hasCaptions || input.continues || isIdleAction) return undefined
-
-  const sole = writes.length === 1 ? explainSoleRevision(context, revisions) : []
-  const isEarlier = ({ revision }: Finding) => revision.number < (revisions[0]?.number ?? 0)
-  const compare = (a: Finding, b: Finding) =>
-    Number(isEarlier(a)) - Number(isEarlier(b)) || getRank(a) - getRank(b) || b.revision.number - a.revision.number
-
-  // An Event only reports what another revision did.
-  const histories = listHistories(printer).filter(
-    ({ after, revisions }) => after.kind !== 'Event' && !sole.some(({ revision }) => revisions.includes(revision)),
-  )
-  const groups = groupBy(histories, ({ group }) => group)
-    .map(group => explainChanges(context, group).sort(compare))
-    .filter(({ length }) => length > 0)
-    .sort((a, b) => compare(a[0]!, b[0]!))
-  const [main = [], ...others] = sole.length > 0 ? [sole, ...groups] : groups
-  const isUntold = main.every(isEarlier) && write.watchers.some(({ kind }) => changesKind(writes, kind))
-  if (isUntold) return undefined
-
-  // Of the other kinds, pods say most, and then what came first.
-  const getOrder = ({ revision, start }: Finding) => (revision.object.kind === 'Pod' ? 0 : start)
-  // A rollout's result is its new ReplicaSet, and not the empty one.
-  const pickFinding = (findings: Finding[]) =>
-    findings.find(({ phrase }) => phrase.params?.desired !== 0) ?? findings[0]!
-  const otherFindings = others.map(pickFinding).sort((a, b) => getOrder(a) - getOrder(b))
-
-  const kind = sole.length > 0 ? undefined : main[0]?.revision.object.kind
-  const siblings = histories.filter(({ after }) => after.kind === kind)
-  const previous = explainPreviousCommand(context, siblings.some(({ before }) => before) ? kind : undefined)
-  const sentences = selectFitting([
-    ...main.slice(0, 1).map(({ phrase }) => phrase),
-    ...explainCatchUp(context),
-    ...main.slice(1).map(({ phrase }) => phrase),
-    ...previous,
-    ...explainIdleKinds(context, previous.length + sole.length > 0),
-    ...otherFindings.map(({ phrase }) => phrase),
-    ...explainAlike(printer, siblings, describeConstancy).map(({ phrase }) => phrase),
-  ]).slice(0, MAX_SENTENCES)
-
-  // Changes are listed in their order, unless one has a rank of its own. The last command's first gets the highlight.
-  const findings = [...main, ...otherFindings]
-    .filter(({ phrase }) => sentences.includes(phrase))
-    .sort((a, b) => getRank(a) - getRank(b) || a.start - b.start)
-  const earlier = findings.filter(isEarlier).map(({ phrase }) => phrase)
-  const inOrder = new Set([...earlier, ...previous, ...findings.map(({ phrase }) => phrase), ...sentences])
   return {
-    phrase: joinSentences([...inOrder].filter(phrase => sentences.includes(phrase))),
-    revisions: findings.sort((a, b) => Number(isEarlier(a)) - Number(isEarlier(b))).map(({ revision }) => revision),
+    statements: [toStatement(0, createOutcome(isCreation ? 'counted' : 'surplus', { ...count, objects }))],
+    revision: row && !isMissed ? row : first,
   }
+}
+
+/** Compares each watched EndpointSlice before the command and after it. */
+function explainEndpointChanges({ write, printer }: StepContext): Statement[] {
+  const received = write.revisions.filter(({ number }) => write.watchers.some(({ events }) => events.has(number)))
+
+  return groupBy(received, ({ key }) => key).flatMap(revisions => {
+    const { type, object } = revisions.at(-1)!
+    const phrase = type === 'DELETED' ? undefined : explainEndpoints(printer, revisions[0]!.previous, object)
+    return phrase ? toStatement(0, phrase) : []
+  })
+}
+
+/** In a watch, who has written a pod matters more than where it runs, and the command is in the picture anyway. */
+function rankStatement(statement: Statement): Statement {
+  const { key, params } = statement
+  if (key.startsWith('placed')) return { ...statement, priority: Math.max(statement.priority, 1) }
+  if (params.actor && params.pods) return { ...statement, priority: 1 }
+
+  return params.actor === 'kubectl' ? { ...statement, priority: 2 } : statement
+}
+
+/** Leaves out what it says about pods that the picture doesn't name. */
+function narrateCommand({ write, printer }: StepContext): Statement[] {
+  const { record, revisions, watchers } = write
+  if (!revisions.some(revision => !isDirect(revision) && RE_NARRATED_KIND.test(revision.object.kind))) return []
+
+  const pods = watchers.some(({ kind }) => kind === 'Pod') ? listVersions(printer.recording) : []
+  const labels = new Map(pods.map(pod => [pod.metadata.uid, printer.getShortName(pod)]))
+  const statements = narrate({
+    record,
+    before: record.states[0],
+    after: record.states.at(-1)!,
+    getLabel: uid => labels.get(uid) ?? MASK,
+    isPublic: printer.isPublicWord,
+  })
+  return statements.filter(statement => !JSON.stringify(statement).includes(MASK)).map(rankStatement)
+}
+
+/** The command's own revision, if it takes an object into a selector or out of it. */
+function explainConversion(context: StepContext): Outcome | undefined {
+  const { write } = context
+  const revision = write.revisions.findLast(item => isDirect(item) && isConverted(item, write))
+  return revision && { statements: explainDelivery(context, [revision]), revision }
+}
+
+function summarizeWrite(context: StepContext, { statements: own, main }: LastStep): Outcome {
+  const count = explainCount(context)
+  const isOutdated = ({ key, number }: Revision) =>
+    context.write.revisions.some(later => later.key === key && later.number > number)
+  if (!count && !main.some(isOutdated) && own.some(({ key }) => RE_KEPT_KEY.test(key))) return { statements: [...own] }
+
+  const told = narrateCommand(context).filter(({ params }) => !count || params.actor !== REPLICA_SET_CONTROLLER)
+  const acts = told.filter(({ params }) => params.actor === 'kubectl')
+  const effects = [
+    ...(count?.statements ?? []),
+    ...told.filter(statement => !acts.includes(statement)),
+    ...explainEndpointChanges(context),
+  ]
+
+  const conversion = explainConversion(context)
+  if (conversion) return { ...conversion, statements: [...conversion.statements, ...effects] }
+  if (effects.length === 0) return { statements: [...acts, ...own] }
+
+  const direct = context.write.revisions.filter(isDirect)
+  const cause = told.length === 0 && direct.length > 0 ? [toStatement(2, explainWrite(context, direct))] : acts
+  return { statements: [...cause, ...effects], revision: count?.revision }
+}
+
+export function explainOutcome(context: StepContext, step: LastStep): Outcome {
+  const { statements, revision } = summarizeWrite(context, step)
+  return { statements: [...explainContrast(context), ...statements, ...explainIdleKinds(context)], revision }
 }

@@ -1,18 +1,20 @@
-/** Sentences about an object's state, for a step's caption and for the last one. */
+/** Sentences about an object's state, as a revision has it. */
 import type { Unstructured } from '#cluster/apiserver'
 import type { Phrase } from '#scenes/frames'
-import type { Revision } from './list-revisions.ts'
+import type { Revision } from '#live/records'
 import type { ObjectPrinter } from './print-objects.ts'
+import { MASK } from '#cluster/privacy'
 import { findFitError, findRejection, findReplicaFailure } from './classify-revision.ts'
 import { listEndpoints } from './list-endpoints.ts'
 import { createPhrase } from './phrases.ts'
-import { HIDDEN } from './public-values.ts'
 import { nameObjects } from './sentences.ts'
 
 /** The total, what preemption has tried, and the name of a claim, which may come from a file. */
 const RE_OMITTED = /^0\/\d+ nodes are available: |\.(?: .*)?$| "[^"]*"/g
 /** Any other resource has its name from a manifest. */
 const RE_EXTENDED_RESOURCE = /(?<=Insufficient )(?!(?:cpu|memory|ephemeral-storage)(?:,|$))[^,]+/g
+/** In characters. */
+const MAX_REASONS_LENGTH = 80
 /** These are no adjectives. */
 const RE_PHASE_NOUN = /Err|BackOff$|Creating|Init/
 
@@ -21,7 +23,7 @@ export const createOutcome = (key: string, params?: Phrase['params']) => createP
 /** The parameters for "is Running" or "is in CrashLoopBackOff". Undefined if there is no status to quote. */
 export function quoteStatus(printer: ObjectPrinter, object: Unstructured): Phrase['params'] {
   const { STATUS: status } = printer.getCells(object)
-  if (!status || status === HIDDEN) return undefined
+  if (!status || status === MASK) return undefined
 
   return { status: status.replace(',', ', '), isNoun: String(RE_PHASE_NOUN.test(status)) }
 }
@@ -30,15 +32,15 @@ export function quoteStatus(printer: ObjectPrinter, object: Unstructured): Phras
 function listFitReasons({ input }: ObjectPrinter, pod: Unstructured): string[] {
   const hasFiles = Object.keys(input.files).length > 0
   const message = findFitError(pod)?.replace(RE_OMITTED, '') ?? ''
-  const reasons = (hasFiles ? message.replace(RE_EXTENDED_RESOURCE, HIDDEN) : message).split(', ').filter(Boolean)
+  const reasons = (hasFiles ? message.replace(RE_EXTENDED_RESOURCE, MASK) : message).split(', ').filter(Boolean)
   return reasons.sort((a, b) => Number.parseInt(b) - Number.parseInt(a))
 }
 
 /**
- * Quotes the condition that holds back the last revision's object, and the others that have the same. Returns the ways
- * to say it, the most complete first, or none. A command can write any condition, so it must be a component's.
+ * Quotes the condition that holds back the last revision's object, and the others that have the same. A command can
+ * write any condition, so it must be a component's.
  */
-export function explainObstacle(printer: ObjectPrinter, revisions: readonly Revision[]): Phrase[] {
+export function explainObstacle(printer: ObjectPrinter, revisions: readonly Revision[]): Phrase | undefined {
   const listReasons = ({ object, request }: Revision): string[] => {
     if (request.client === 'kube-scheduler') return listFitReasons(printer, object)
     if (request.client === 'kubectl') return []
@@ -52,12 +54,15 @@ export function explainObstacle(printer: ObjectPrinter, revisions: readonly Revi
   const alike = revisions.filter(revision => listReasons(revision).join() === reasons.join())
   const object = nameObjects(printer, listLatest(alike))
 
-  return reasons.map((reason, omitted) => {
-    if (last.request.client !== 'kube-scheduler')
-      return createPhrase(last.object.kind === 'Pod' ? 'rejected' : 'replica-failure', { object, reason })
+  const [reason] = reasons
+  if (!reason) return undefined
+  if (last.request.client !== 'kube-scheduler')
+    return createPhrase(last.object.kind === 'Pod' ? 'rejected' : 'replica-failure', { object, reason })
 
-    const quoted = omitted > 0 ? [...reasons.slice(0, -omitted), '…'] : reasons
-    return createPhrase('unschedulable', { object, reasons: quoted.join(', ') })
+  const quoted = reasons.filter((_, index) => !index || reasons.slice(0, index + 1).join().length <= MAX_REASONS_LENGTH)
+  return createPhrase('unschedulable', {
+    object,
+    reasons: [...quoted, ...(quoted.length < reasons.length ? ['…'] : [])].join(', '),
   })
 }
 
@@ -95,13 +100,13 @@ export function explainEndpoints(
     return createOutcome('endpoints', {
       object,
       change: 'replaced',
-      pods: namePods(added),
+      names: namePods(added),
       replaced: namePods(removed),
     })
-  if (changed === removed) return createOutcome('endpoints', { object, change: 'removed', pods: namePods(removed) })
+  if (changed === removed) return createOutcome('endpoints', { object, change: 'removed', names: namePods(removed) })
 
-  const pods = namePods(changed.filter(endpoint => endpoint.isReady === isReady))
+  const names = namePods(changed.filter(endpoint => endpoint.isReady === isReady))
   const listing = before && old.length > 0 ? 'added' : 'listed'
   const readiness = changed === added ? listing : 'ready'
-  return createOutcome('endpoints', { object, pods, change: isReady ? readiness : 'unready' })
+  return createOutcome('endpoints', { object, names, change: isReady ? readiness : 'unready' })
 }

@@ -1,18 +1,22 @@
 /** Says who has written a step's revisions, and what they change. */
 import type { Phrase } from '#scenes/frames'
-import type { Revision } from './list-revisions.ts'
+import type { Revision } from '#live/records'
 import type { ObjectPrinter, StepContext } from './print-objects.ts'
+import { MASK } from '#cluster/privacy'
 import { countAddedTaints, endsGracePeriod, findResult, isScaleDown, isStatusUpdate } from './classify-revision.ts'
 import { describeWriter, summarizeRevisions } from './describe-revisions.ts'
-import { explainEndpoints, explainObstacle, listLatest, quoteStatus } from './explain-state.ts'
+import { createOutcome, explainEndpoints, explainObstacle, listLatest, quoteStatus } from './explain-state.ts'
 import { findLabelKey, shortenFieldPath } from './list-changed-fields.ts'
 import { listKindColumns } from './list-columns.ts'
 import { createPhrase } from './phrases.ts'
-import { HIDDEN, NONE } from './public-values.ts'
+import { NONE } from './public-values.ts'
 import { joinNames, nameObjects, nameWriter } from './sentences.ts'
 
 /** A key below `scene.watch.writes`, and the parameters that only it needs. */
 type Wording = [key: string, params?: Phrase['params']]
+
+/** In characters: the names and values that one sentence has room for. */
+const MAX_QUOTED_LENGTH = 56
 
 /** The field that all revisions change, and no other. */
 function describeUpdate({ listFields, getField }: ObjectPrinter, main: readonly Revision[]): Wording[] {
@@ -46,7 +50,7 @@ function describeReport(printer: ObjectPrinter, main: readonly Revision[]): Word
   if (header === 'STATUS') return status ? [['reported', status]] : []
 
   const isShown = listKindColumns(printer, object.kind).some(column => column.header === header)
-  const isTelling = isShown && object.kind !== 'Pod' && after[header] !== HIDDEN
+  const isTelling = isShown && object.kind !== 'Pod' && after[header] !== MASK
   return isTelling ? [['column', { detail: header, after: after[header]! }]] : []
 }
 
@@ -57,8 +61,8 @@ function listWordings(printer: ObjectPrinter, main: readonly Revision[], outcome
     new Set(values).size === 1 ? [[outcome, { detail: values[0]! }]] : []
 
   if (outcome === 'created' && objects.every(({ kind }) => kind === 'Event')) {
-    const reasons = [...new Set(objects.map(event => printer.getCells(event).REASON || HIDDEN))]
-    return reasons.includes(HIDDEN) ? [] : [['recorded', { detail: joinNames(reasons) }]]
+    const reasons = [...new Set(objects.map(event => printer.getCells(event).REASON || MASK))]
+    return reasons.includes(MASK) ? [] : [['recorded', { detail: joinNames(reasons) }]]
   }
 
   if (outcome === 'terminating' && main.every(endsGracePeriod)) return [['hastened']]
@@ -69,11 +73,10 @@ function listWordings(printer: ObjectPrinter, main: readonly Revision[], outcome
   return main.every(isStatusUpdate) ? describeReport(printer, main) : []
 }
 
-/** Returns the ways to say it, the most complete first. */
-export function explainWrite({ printer }: StepContext, main: readonly Revision[]): Phrase[] {
+export function explainWrite({ printer }: StepContext, main: readonly Revision[]): Phrase {
   const last = main.at(-1)!
-  const obstacles = isStatusUpdate(last) ? explainObstacle(printer, main) : []
-  if (obstacles.length > 0) return obstacles
+  const obstacle = isStatusUpdate(last) && explainObstacle(printer, main)
+  if (obstacle) return obstacle
 
   const objects = listLatest(main)
   const outcome = summarizeRevisions(main)
@@ -96,9 +99,24 @@ export function explainWrite({ printer }: StepContext, main: readonly Revision[]
 
   const isUpdate = outcome === 'changed' && objects.length === 1
   const endpoints = isUpdate ? explainEndpoints(printer, last.previous, last.object) : undefined
-  const wordings: Wording[] = [...listWordings(printer, main, outcome), [outcome]]
-  const phrases = wordings.map(([key, own]) =>
-    createPhrase(`writes.${key}`, { ...params, ...own, hasDetail: String(Boolean(own?.detail)) }),
-  )
-  return endpoints ? [endpoints, ...phrases] : phrases
+  if (endpoints) return endpoints
+
+  const room = MAX_QUOTED_LENGTH - Math.min(printer.getSubject(last.object).length, MAX_QUOTED_LENGTH / 2)
+  const fits = ([, own]: Wording) => typeof own?.detail !== 'string' || own.detail.length <= room
+  const [key, own] = listWordings(printer, main, outcome).find(fits) ?? [outcome]
+  return createPhrase(`writes.${key}`, { ...params, ...own, hasDetail: String(Boolean(own?.detail)) })
+}
+
+/** Quotes a field's old and new value. Returns undefined unless the revision changes only that, and both may be shown. */
+export function explainFieldChange(printer: ObjectPrinter, revision: Revision): Phrase | undefined {
+  const [field, ...others] = printer.listFields(revision)
+  if (!field || others.length > 0) return undefined
+
+  const detail = shortenFieldPath(field)
+  const before = printer.getField(revision.previous!, field)
+  const after = printer.getField(revision.object, field)
+  const isQuotable = ![before, after].some(value => value === MASK || value === NONE)
+  if (!isQuotable || (detail + before + after).length > MAX_QUOTED_LENGTH) return undefined
+
+  return createOutcome('field', { object: nameObjects(printer, [revision.object]), detail, before, after })
 }

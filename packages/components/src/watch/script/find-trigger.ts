@@ -1,5 +1,5 @@
 /** Finds the earlier write to which one of the cluster's components has reacted. */
-import type { Revision } from './list-revisions.ts'
+import type { Revision } from '#live/records'
 import {
   becomesReady,
   changesReadiness,

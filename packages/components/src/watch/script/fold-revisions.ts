@@ -1,8 +1,16 @@
 /** Divides a command's revisions into steps. Each step has consecutive revisions. */
-import type { Revision } from './list-revisions.ts'
+import type { Revision } from '#live/records'
 import type { RankedRevision } from './rank-revisions.ts'
-import type { RecordedWrite } from './record-writes.ts'
-import { endsGracePeriod, getAction, isHeartbeat, isResize, isScaleDown, isStatusUpdate } from './classify-revision.ts'
+import type { RecordedWrite } from './recorded-write.ts'
+import {
+  becomesReady,
+  endsGracePeriod,
+  getAction,
+  isHeartbeat,
+  isResize,
+  isScaleDown,
+  isStatusUpdate,
+} from './classify-revision.ts'
 import { compareRanks, getRank, isConverted, rankRevisions, RANKS } from './rank-revisions.ts'
 
 /** The revisions of one step. */
@@ -14,6 +22,20 @@ export interface Fold {
 
 const MAX_STEPS_PER_COMMAND = 6
 const STATUS_UPDATE = 'status'
+
+/**
+ * Whether a repeat only fills the time until the first pod is bound, or an old one is gone. Which component is faster
+ * shouldn't decide the number of steps.
+ */
+function isInterlude(revision: Revision, later: readonly Revision[], seenActions: ReadonlySet<string>): boolean {
+  const nextAction = later.find(other => !isStatusUpdate(other) && !seenActions.has(getAction(other)))
+  if (nextAction?.request.resource === 'pods/binding') return revision.request.by !== undefined
+
+  const nextWrite = later.findIndex(other => !isStatusUpdate(other))
+  const { verb, client } = later[nextWrite]?.request ?? {}
+  const awaitsRemoval = isStatusUpdate(revision) && verb === 'delete' && client!.startsWith('kubelet/')
+  return awaitsRemoval && later.findIndex(becomesReady) > nextWrite
+}
 
 /**
  * Returns the index at which each step starts. A new action starts a step, which takes the revisions that directly
@@ -30,7 +52,8 @@ function listBreaks(write: RecordedWrite): number[] {
     const isRepeat = seenActions.has(action)
     const continuesStep = stepAction === undefined ? isRepeat && index > 0 : action === stepAction
     seenActions.add(action)
-    if (continuesStep) continue
+    const mayWait = isRepeat && index > 0 && isInterlude(revision, write.revisions.slice(index + 1), seenActions)
+    if (continuesStep || mayWait) continue
 
     breaks.push(index)
     stepAction = isRepeat ? undefined : action

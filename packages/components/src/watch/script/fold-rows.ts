@@ -1,11 +1,11 @@
 /** Shares a slide's lines among the panels, and chooses each panel's rows for a step. */
 import type { Phrase, WatchPanel, WatchRow } from '#scenes/frames'
 import type { StoryPanel, StoryRow, WatchStory } from './watch-story.ts'
+import { MASK } from '#cluster/privacy'
 import { sum } from '#compiler/sum'
-import { GAP, measureTitle, MIN_ROW_HEIGHT, PANEL_PADDING } from '../panels/sizes.ts'
+import { measureMinBody, MIN_ROW_HEIGHT } from '../panels/sizes.ts'
 import { foldItems, groupHidden, PRIORITY } from './fold-items.ts'
-import { HIDDEN } from './public-values.ts'
-import { BEFORE, createNotice, createPanelPhrase, estimateText } from './watch-story.ts'
+import { BEFORE, createNotice, createPanelPhrase, estimateText, UNNAMED } from './watch-story.ts'
 
 interface PanelSize extends Pick<WatchPanel, 'headers' | 'titleLines' | 'rowLines'> {
   /** Each gap has a row that counts it. Otherwise, the panel's heading counts them all. */
@@ -13,6 +13,11 @@ interface PanelSize extends Pick<WatchPanel, 'headers' | 'titleLines' | 'rowLine
 }
 
 type StepRow = StoryRow & { id: string }
+
+interface RankedRow {
+  row: StepRow
+  priority: number
+}
 
 /** Of all panels together, by their number. More rows are a wall of text. */
 const MAX_ROW_LINES = [8, 8, 8, 7]
@@ -59,6 +64,19 @@ function listStepRows({ rows, isOffline }: StoryPanel, step: number): StepRow[] 
   return [...others.slice(0, 1).map(promote), ...others.slice(1), none]
 }
 
+/** The row with an object's last state stays longer than its earlier ones, so that no outdated state is left alone. */
+function keepLastState({ row, priority }: RankedRow, all: readonly RankedRow[]): number {
+  if (row.kind !== 'event' || typeof row.text !== 'string' || row.text === UNNAMED) return priority
+
+  const own = all.filter(other => other.row.kind === 'event' && other.row.text === row.text)
+  const last = own.findLast(other => other.row.label !== 'MODIFIED' || other.row.cells.some(cell => cell.isChanged))
+  if (last?.row !== row) return priority
+
+  // Only the caption's own row comes first.
+  const earlier = own.slice(0, own.indexOf(last)).map(other => Math.max(other.priority, PRIORITY.mentioned))
+  return Math.min(priority, ...earlier)
+}
+
 /** A step's rows, with the priority that they have in it and the lines that they need. */
 function rankRows({ steps, panels }: WatchStory, panel: StoryPanel, step: number) {
   const rows = listStepRows(panel, step)
@@ -75,12 +93,13 @@ function rankRows({ steps, panels }: WatchStory, panel: StoryPanel, step: number
     return outcomes.has(row) ? Math.min(row.priority, PRIORITY.outcome) : row.priority
   }
 
-  return rows.map(row => {
+  const ranked = rows.map(row => {
     const isAnswer = row.isResponse === true && row.step === step
     const isHighlighted = steps[step]!.focus.includes(row.revision!) || isAnswer
     const size = row.note && panels.length <= MAX_ROOMY_PANELS ? 2 : 1
     return { row, isHighlighted, priority: getPriority(row, isHighlighted), size }
   })
+  return ranked.map(item => ({ ...item, priority: keepLastState(item, ranked) }))
 }
 
 /** The most lines that a panel's rows up to a priority need in any step. */
@@ -105,8 +124,7 @@ function countTitleLines({ name, watches }: StoryPanel): number {
 export function sizePanels(story: WatchStory, height: number): PanelSize[] {
   const { panels } = story
   const count = panels.length
-  const frames = count * (measureTitle(1) + 2 * PANEL_PADDING + GAP) - GAP
-  let spare = Math.floor((height - frames) / MIN_ROW_HEIGHT) - count
+  let spare = Math.floor((height - measureMinBody(count)) / MIN_ROW_HEIGHT)
 
   const sizes = panels.map((panel): PanelSize => {
     const titleLines = Math.min(countTitleLines(panel), spare + 1)
@@ -151,7 +169,7 @@ function listVisibleCells(row: StepRow, shown: readonly StepRow[], all: readonly
   if (row.label !== 'MODIFIED' || above === findRowAbove(row, all)) return row.cells
 
   return row.cells.map((cell, index) =>
-    cell.text !== HIDDEN && cell.text === above?.cells[index]?.text ? { ...cell, isChanged: false } : cell,
+    cell.text !== MASK && cell.text === above?.cells[index]?.text ? { ...cell, isChanged: false } : cell,
   )
 }
 

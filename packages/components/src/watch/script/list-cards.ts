@@ -1,12 +1,11 @@
 /** The cards in etcd's column, for a watch on the API server. */
 import type { WatchCard } from '#scenes/frames'
-import type { NoRevision } from '../../commands/describe-command.ts'
 import type { WatchInput } from '../input/watch-input.ts'
-import type { Revision, WriteRequest } from './list-revisions.ts'
+import type { Revision, ShownOutcome, WriteRequest } from '#live/records'
 import type { WatchStep } from './list-steps.ts'
 import type { StepContext } from './print-objects.ts'
 import type { StoryCard } from './watch-story.ts'
-import { API_SERVER } from './cluster-actions.ts'
+import { API_SERVER } from './recorded-write.ts'
 import { describeCard } from './describe-card.ts'
 import { describeWriter } from './describe-revisions.ts'
 import { addTriggers } from './find-trigger.ts'
@@ -68,10 +67,10 @@ function createRevisionCard(
   }
 }
 
-function describeNoRevision({ input, write }: StepContext, noRevision: NoRevision) {
+function describeNoRevision({ input, write }: StepContext, noRevision: ShownOutcome) {
   const { isFailure, request, status, message = '' } = noRevision
   const cause = RE_CAUSE.exec(message)?.[0] ?? message
-  const sender = { client: 'kubectl', user: write.user, verb: '', resource: '' }
+  const sender = { client: 'kubectl', user: write.record.shown.user, verb: '', resource: '' }
 
   return {
     kind: isFailure ? 'failure' : 'command',
@@ -81,12 +80,13 @@ function describeNoRevision({ input, write }: StepContext, noRevision: NoRevisio
   } as const
 }
 
-/** The command line shows a `sleep`, and the API server itself whether it runs. */
+/** The command line shows a `sleep` or a read, and the API server itself whether it runs. */
 function createCommandCard({ context, topic }: WatchStep, step: number): StoryCard[] {
   const { action, noRevision } = context.write
   const card = { step, priority: PRIORITY.essential, revisions: [] }
-  if (topic === 'no-revision') return [{ ...card, ...describeNoRevision(context, noRevision!) }]
-  if (topic !== 'action' || action!.verb === 'sleep' || action!.target === API_SERVER) return []
+  if (topic === 'no-revision' && (noRevision!.isFailure || noRevision!.request))
+    return [{ ...card, ...describeNoRevision(context, noRevision!) }]
+  if (topic !== 'action' || ['sleep', 'other'].includes(action!.verb) || action!.target === API_SERVER) return []
 
   const subject = `$ ${`${action!.verb} ${action!.target}`.replace(RE_DIRECTORY, '')}`
   return [{ ...card, kind: 'command', subject, details: [] }]

@@ -1,13 +1,14 @@
 /** Chooses the columns of a watch: those of kubectl that change, or else the label or field that does. */
 import type { Unstructured } from '#cluster/apiserver'
 import type { ChangedField } from './list-changed-fields.ts'
-import type { Revision } from './list-revisions.ts'
+import type { Revision } from '#live/records'
 import type { ObjectPrinter } from './print-objects.ts'
+import { MASK } from '#cluster/privacy'
 import { isDeepEqual } from '#cluster/json'
 import { becomesUnschedulable, changesReadiness, gainsReplicaFailure, isStatusUpdate } from './classify-revision.ts'
 import { groupBy } from './group-by.ts'
 import { findLabelKey, shortenFieldPath } from './list-changed-fields.ts'
-import { HIDDEN, NONE } from './public-values.ts'
+import { NONE } from './public-values.ts'
 
 export interface ObjectColumn {
   header: string
@@ -20,7 +21,7 @@ const MAX_COLUMNS = 3
 /** Where there is nothing that changes. */
 const MAX_CONSTANT_COLUMNS = 2
 /** A column that has only these says nothing. */
-const PLAIN_VALUES = ['', NONE, HIDDEN, 'ClusterIP', 'Opaque']
+const PLAIN_VALUES = ['', NONE, MASK, 'ClusterIP', 'Opaque']
 /** These are shown even if they don't change. */
 const RE_LEADING_COLUMN = /^(?:\w+ (?:STATUS|ENDPOINTS)|(?:Deployment|\w+Set) (?:READY|DESIRED)|Event REASON)$/
 /** These mostly change along with others, so they are shown only for an event that changes nothing else. */
@@ -84,7 +85,7 @@ function deservesField(printer: ObjectPrinter, revision: Revision): boolean {
   if (isStatusUpdate(revision)) return becomesUnschedulable(revision) || gainsReplicaFailure(revision)
 
   const [field] = printer.listFields(revision)
-  const isTelling = field && !RE_ROUTINE_PATH.test(field.path) && printer.getField(revision.object, field) !== HIDDEN
+  const isTelling = field && !RE_ROUTINE_PATH.test(field.path) && printer.getField(revision.object, field) !== MASK
   return Boolean(isTelling) && !revision.object.kind.startsWith('Endpoint')
 }
 

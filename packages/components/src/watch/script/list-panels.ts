@@ -6,7 +6,6 @@ import type { WatchStep } from './list-steps.ts'
 import type { StepContext } from './print-objects.ts'
 import type { StoryPanel, StoryRow } from './watch-story.ts'
 import { ALL_NAMESPACES } from '../input/watch-input.ts'
-import { isStoppedBy } from './cluster-actions.ts'
 import { createReplicaCounter } from './count-replicas.ts'
 import { describeEvent, describeList, fitColumns } from './describe-responses.ts'
 import { PRIORITY } from './fold-items.ts'
@@ -28,7 +27,7 @@ interface Turn {
 
 const RE_PROGRAM_AND_FLAGS = /^(?:\$ )?(?:(?:kubectl|k) +)?(?:-[^\s=]+(?:=| +)\S+ +)*/
 /** These say little without their next word. */
-const RE_TWO_WORDS = /^(?:rollout|set|sleep|stop|start) /
+const RE_TWO_WORDS = /^(?:rollout|set|sleep|stop|start|cut|heal) /
 
 function describeWatches(watches: readonly ClientWatch[], hasNamespaces: boolean): Text {
   const texts = watches.map(({ resource, namespace, isNamespaced, labelSelector, fieldSelector, component }): Text => {
@@ -113,7 +112,7 @@ function describeResume(turn: Turn): StoryRow {
 /** The count also changes without an event, when the ReplicaSet is scaled. It goes with the revision that led to it. */
 function listResizes({ steps, context, tables }: Turn): StoryRow[] {
   const getCount = tables.find(table => table.getCount)?.getCount
-  const changes = (context.write.replicaSets ?? []).filter(({ number }) => number > 0)
+  const changes = context.write.replicaSets.filter(({ number }) => number > 0)
 
   return changes.flatMap(({ number, type }) => {
     const count = getCount?.(number)
@@ -141,12 +140,14 @@ function listCommandRows(turn: Turn): StoryRow[] {
   if (received.length > 0 || restart.length > 0 || !context.write.command) return rows
 
   const lastStep = steps.findLastIndex(step => step.context === context)
-  const { action, command } = context.write
+  const { action, command, noRevision } = context.write
   // An action doesn't wait for its effects if a `sleep` follows.
   const isPending = action && action.verb !== 'sleep' && steps[lastStep + 1]?.context.write.action?.verb === 'sleep'
   const previous = steps[findStep(turn) - 1]?.context.write
   const isIdleSleep = action?.verb === 'sleep' && context.write.revisions.length === 0 && !previous?.action
-  return isPending || isIdleSleep ? rows : [...rows, createSilence(lastStep, shortenCommand(command))]
+  // Nobody expects an event from a command that has failed, or only reads.
+  const isUnsent = noRevision && (noRevision.isFailure || !noRevision.request)
+  return isPending || isIdleSleep || isUnsent ? rows : [...rows, createSilence(lastStep, shortenCommand(command))]
 }
 
 function createTables(context: StepContext, name: string, watches: readonly ClientWatch[]): WatchTable[] {
@@ -181,13 +182,14 @@ function listHeaders(tables: readonly WatchTable[]): Text[] {
 
 export function listPanels(steps: readonly WatchStep[]): StoryPanel[] {
   const contexts = [...new Set(steps.map(({ context }) => context))]
-  const { input } = contexts[0]!
+  const { input, printer } = contexts[0]!
+  const { switches } = printer.recording[0]!.record.states[0]
   const hasNamespaces = input.watchers.some(({ namespace }) => namespace !== 'default')
 
   return listClients(contexts[0]!).map(({ name, watches }, panel) => {
     const getWatches = (context: StepContext) => listClients(context)[panel]!.watches
     const tables = createTables(contexts[0]!, name, watches)
-    const isStopped = isStoppedBy(input.setup, findSwitchId(name, input.watchers))
+    const isStopped = switches[findSwitchId(name, input.watchers) ?? ''] === 'off'
 
     const opening = isStopped ? [] : tables.flatMap(table => describeList(table, table.watch.responses[0]!, BEFORE))
     const later = contexts.flatMap(context => listCommandRows({ steps, context, tables, watches: getWatches(context) }))

@@ -1,15 +1,18 @@
 /** The steps of a watch on the API server, with their captions. */
+import type { Statement } from '#live/narrate'
 import type { Phrase, WatchPanelsChart } from '#scenes/frames'
-import type { Revision } from './list-revisions.ts'
+import type { Revision } from '#live/records'
 import type { StepContext } from './print-objects.ts'
 import type { SelectedStep } from './select-columns.ts'
+import { toCaption } from '#live/narrate'
 import { chooseSteps } from './choose-steps.ts'
 import { explainOutcome } from './explain-outcome.ts'
 import { explainExpiry, explainRelist } from './explain-relist.ts'
+import { toStatement } from './sentences.ts'
 import {
   explainAction,
   explainDelivery,
-  explainError,
+  explainNoRevision,
   explainResume,
   explainStep,
   explainStorage,
@@ -22,55 +25,56 @@ export interface WatchStep {
   groups: readonly (readonly Revision[])[]
   /** Those that its caption is about. */
   main: readonly Revision[]
-  /** The numbers of all that the last caption mentions. */
+  /** The numbers of the other revisions that its caption mentions. */
   mentioned?: readonly number[]
   phase?: WatchPanelsChart['phase']
-  params: NonNullable<Phrase['params']>
+  /** Of its caption, unless it only stores a revision. */
+  statements: readonly Statement[]
 }
 
 /** One step, or two if the command makes no other revision: etcd stores it, then the watchers get it. */
 function listRevisionSteps(context: StepContext, { columns: groups, main }: SelectedStep): WatchStep[] {
   const step = { context, topic: 'revision', groups, main } as const
-  if (context.write.revisions.length > 1) return [{ ...step, params: { reasons: explainStep(context, main) } }]
+  if (context.write.revisions.length > 1) return [{ ...step, statements: explainStep(context, main) }]
 
   return [
-    { ...step, phase: 'stored', params: explainStorage(context, main) },
-    { ...step, phase: 'delivered', groups: [], params: { reasons: explainDelivery(context, main) } },
+    { ...step, phase: 'stored', statements: [] },
+    { ...step, phase: 'delivered', groups: [], statements: explainDelivery(context, main) },
   ]
 }
 
-function listCommandSteps(context: StepContext): WatchStep[] {
+/** A command's last step sums it up, because the PDF has only that one. */
+function addOutcome(steps: WatchStep[]): WatchStep[] {
+  const last = steps.at(-1)
+  if (!last || last.context.input.hasCaptions || last.context.input.continues) return steps
+  if (last.topic !== 'revision' && last.context.write.action?.verb !== 'sleep') return steps
+
+  const { statements, revision } = explainOutcome(last.context, last)
+  const mentioned = last.main.map(({ number }) => number)
+  return steps.with(-1, { ...last, statements, ...(revision && { main: [revision], mentioned }) })
+}
+
+export function listCommandSteps(context: StepContext): WatchStep[] {
   const { action, noRevision, watchers } = context.write
   const steps = chooseSteps(context).flatMap(step => listRevisionSteps(context, step))
   const createStep = (topic: WatchStep['topic'], reasons: Phrase): WatchStep => {
-    return { context, topic, groups: [], main: [], params: { reasons } }
+    return { context, topic, groups: [], main: [], statements: [toStatement(0, reasons)] }
   }
 
   if (action) steps.unshift(createStep('action', explainAction(action)))
-  if (noRevision) steps.push(createStep('no-revision', explainError(noRevision)))
+  // A failure ends its command, whereas the cluster goes on after a read.
+  if (noRevision?.isFailure) steps.push(createStep('no-revision', explainNoRevision(noRevision)))
+  else if (noRevision) steps.unshift(createStep('no-revision', explainNoRevision(noRevision)))
 
   if (watchers.some(({ isExpired }) => isExpired))
     steps.push(createStep('resume', explainExpiry(context)), createStep('relist', explainRelist(context)))
   else if (watchers.some(({ resumes }) => resumes)) steps.push(createStep('resume', explainResume(context)))
 
-  return steps
+  return ['resume', 'relist'].includes(steps.at(-1)?.topic ?? '') ? steps : addOutcome(steps)
 }
 
-/** The last caption compares the first state with the last, unless its own step says more. */
-export function listSteps(contexts: readonly StepContext[]): WatchStep[] {
-  const steps = contexts.flatMap(listCommandSteps)
-  const last = steps.at(-1)!
-  const hasOutcome = ['action', 'revision'].includes(last.topic)
-  const outcome = hasOutcome ? explainOutcome(last.context) : undefined
-  if (!outcome) return steps
-
-  const mentioned = outcome.revisions.map(({ number }) => number)
-  return steps.with(-1, {
-    ...last,
-    main: outcome.revisions.slice(0, 1),
-    mentioned,
-    params: { reasons: outcome.phrase },
-  })
+export function getCaptionParams({ context, main, phase, statements }: WatchStep): NonNullable<Phrase['params']> {
+  return phase === 'stored' ? explainStorage(context, main) : { reasons: toCaption(statements) }
 }
 
 /** The first step in which the watchers can have a revision. Those after a command's last card belong to its step. */

@@ -1,6 +1,6 @@
 /** Names the objects of a watch. Rows stay on the slide, so each object has one name in all steps. */
 import type { Unstructured } from '#cluster/apiserver'
-import type { RecordedWrite } from './record-writes.ts'
+import type { RecordedWrite } from './recorded-write.ts'
 import { groupBy } from './group-by.ts'
 import { findSuffix } from './label-objects.ts'
 
@@ -28,7 +28,7 @@ export function addNamespace(name: string | undefined, object: Unstructured): st
 
 /** Every version of every object that the recording has, the oldest object first. */
 export function listVersions(recording: readonly RecordedWrite[]): Unstructured[] {
-  const versions = recording.flatMap(({ watchers, related = [], replicaSets = [], revisions }) => [
+  const versions = recording.flatMap(({ watchers, related, replicaSets, revisions }) => [
     ...related,
     ...watchers.flatMap(({ responses }) => responses.flatMap(({ objects }) => objects)),
     ...[...replicaSets, ...revisions].map(({ object }): Unstructured => object),
@@ -53,6 +53,11 @@ function nameSibling(object: Unstructured, siblings: readonly Unstructured[]): s
   return isVersion ? `${getStem(object)} v${siblings.indexOf(object) + 1}` : object.metadata.name
 }
 
+/** By the pods' real names. */
+export function mapPodLetters({ podNames }: RecordedWrite): Map<string, string> {
+  return new Map([...podNames.pods.values()].flatMap(({ name, letter }) => (letter ? [[name, letter]] : [])))
+}
+
 /** The labels whose value a command changes in a Service's selector. */
 function listSwitchedLabels(recording: readonly RecordedWrite[]): string[] {
   return recording
@@ -70,7 +75,7 @@ export function createObjectNames(
   isPublic: (object: Unstructured) => boolean,
 ): ObjectNames {
   const objects = new Map(listVersions(recording).map(object => [getObjectId(object), object]))
-  const letters = new Map(Array.from(recording.at(-1)?.podNames ?? [], ([letter, name]) => [name, letter]))
+  const letters = mapPodLetters(recording[0]!)
   const switchedLabels = listSwitchedLabels(recording)
   const watchesReplicaSets = recording[0]?.watchers.some(({ kind }) => kind === 'ReplicaSet')
   const names = new Map<string, string>()

@@ -3,13 +3,14 @@ import type { TablePrinter, Unstructured } from '#cluster/apiserver'
 import type { WatchInput } from '../input/watch-input.ts'
 import type { ChangedField } from './list-changed-fields.ts'
 import type { CommandContext } from './list-deliveries.ts'
-import type { Revision } from './list-revisions.ts'
-import type { RecordedWrite } from './record-writes.ts'
+import type { Revision } from '#live/records'
+import type { RecordedWrite } from './recorded-write.ts'
+import { MASK } from '#cluster/privacy'
 import { createCustomPrinter, resourceTypes, tablePrinters } from '#cluster/apiserver'
 import { formatFieldValue, listChangedFields } from './list-changed-fields.ts'
 import { listEndpoints } from './list-endpoints.ts'
 import { addNamespace, createObjectNames, formatKind, listVersions } from './name-objects.ts'
-import { createPublicValues, HIDDEN, NONE, PUBLIC_COLUMNS } from './public-values.ts'
+import { createPublicValues, NONE, PUBLIC_COLUMNS } from './public-values.ts'
 
 /** All that its functions return may be published. */
 export interface ObjectPrinter {
@@ -25,6 +26,8 @@ export interface ObjectPrinter {
   getCells: (object: Unstructured) => Record<string, string>
   listFields: (revision: Revision) => ChangedField[]
   getField: (object: Unstructured, field: ChangedField) => string
+  /** Whether the narrator may quote a text as that parameter. */
+  isPublicWord: (text: string, param: string) => boolean
 }
 
 /** What a step's captions and cards are made from. */
@@ -92,12 +95,12 @@ export function createObjectPrinter(input: WatchInput, recording: readonly Recor
 
     const kind = formatKind(object)
     const isKindPublic = resourceTypes.some(type => type.kind === object.kind)
-    return name ? `${kind} ${name}` : isKindPublic ? kind : HIDDEN
+    return name ? `${kind} ${name}` : isKindPublic ? kind : MASK
   }
 
   function formatEndpoints(object: Unstructured, hasIPs: boolean): string {
     const texts = listEndpoints(object).map(({ ip, pod }) => {
-      const address = published.isCell(object, 'IP', ip) ? ip : HIDDEN
+      const address = published.isCell(object, 'IP', ip) ? ip : MASK
       if (!pod || !getName(pod)) return address
 
       const details = [getPlainName(pod), getVariant(pod)].filter(Boolean)
@@ -137,7 +140,7 @@ export function createObjectPrinter(input: WatchInput, recording: readonly Recor
       headers.map(header => {
         const text = cells[header] ?? ''
         const items = header === 'IMAGES' ? text.split(',') : [text]
-        return [header, items.map(item => (published.isCell(object, header, item) ? item : HIDDEN)).join(',')]
+        return [header, items.map(item => (published.isCell(object, header, item) ? item : MASK)).join(',')]
       }),
     )
   }
@@ -151,8 +154,18 @@ export function createObjectPrinter(input: WatchInput, recording: readonly Recor
     const text = formatFieldValue(read(object), !published.hasFiles)
     if (text === undefined) return NONE
 
-    return published.isField(object, path, text) ? text : HIDDEN
+    return published.isField(object, path, text) ? text : MASK
   }
 
-  return { input, recording, getName, getShortName, getSubject, getCells, listFields, getField }
+  return {
+    input,
+    recording,
+    getName,
+    getShortName,
+    getSubject,
+    getCells,
+    listFields,
+    getField,
+    isPublicWord: published.isWord,
+  }
 }

@@ -1,8 +1,10 @@
 /** What a watch may publish of its objects if it has `files`. A printer's cell or a field can hold anything. */
 import type { Unstructured } from '#cluster/apiserver'
 import type { WatchInput } from '../input/watch-input.ts'
-import type { Revision } from './list-revisions.ts'
-import type { RecordedWrite } from './record-writes.ts'
+import type { Revision } from '#live/records'
+import type { RecordedWrite } from './recorded-write.ts'
+import { RE_SIMULATED_IP } from '#cluster/privacy'
+import { resourceTypes } from '#cluster/apiserver'
 import { chooseSteps } from './choose-steps.ts'
 import { formatFieldValue, listChangedFields } from './list-changed-fields.ts'
 import { getObjectId } from './name-objects.ts'
@@ -17,9 +19,10 @@ export interface PublicValues {
   /** For one of the `PUBLIC_COLUMNS`, or for one image of IMAGES. */
   isCell: (object: Unstructured, header: string, text: string) => boolean
   isField: (object: Unstructured, path: string, text: string) => boolean
+  /** For a parameter of the narrator's. */
+  isWord: (text: string, param: string) => boolean
 }
 
-export const HIDDEN = '***'
 export const NONE = '<none>'
 
 /** By built-in kind, the most telling first. */
@@ -77,8 +80,6 @@ const RE_SELECTOR_PATH = /^spec\.selector\./
 const RE_STATE_SEPARATOR = /:\d+\/\d+$|[,:]/
 const RE_WORD_SEPARATOR = /[\s"'=:,{}]+/
 const RE_IP = /\d+\.\d+\.\d+\.\d+/g
-/** The networks of the simulated pods and Services. */
-const RE_SIMULATED_IP = /^10\.(?:244|96)\.\d+\.\d+$/
 const RE_SIMULATED_NODE = /^(?:node|gpu)-\d$/
 
 const matchesPath = (patterns: readonly RegExp[], path: string) => patterns.some(pattern => pattern.test(path))
@@ -135,6 +136,16 @@ export function createPublicValues(input: WatchInput, recording: readonly Record
     return commands.some(words => words.includes(path.split('.').at(-1)!) && words.includes(text))
   }
 
+  function isWord(text: string, param: string): boolean {
+    if (!hasFiles) return true
+    if (param === 'kind') return resourceTypes.some(({ kind }) => kind === text)
+    if (param === 'name') return shown.some(({ object }) => object.metadata.name === text)
+    if (param === 'image') return changedTexts.has(formatFieldValue(text))
+    if (param === 'node') return changedTexts.has(text) || RE_SIMULATED_NODE.test(text)
+
+    return param === 'reason' && isState(text)
+  }
+
   return {
     hasFiles,
     isName: object => !hasFiles || shownIds.has(getObjectId(object)),
@@ -142,5 +153,6 @@ export function createPublicValues(input: WatchInput, recording: readonly Record
     isLabelValue: text => !hasFiles || changedTexts.has(text),
     isCell,
     isField,
+    isWord,
   }
 }

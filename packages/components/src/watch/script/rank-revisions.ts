@@ -1,6 +1,6 @@
 /** Ranks a command's revisions by how much they teach. */
-import type { Revision } from './list-revisions.ts'
-import type { RecordedWrite } from './record-writes.ts'
+import type { Revision } from '#live/records'
+import type { RecordedWrite } from './recorded-write.ts'
 import {
   becomesUnschedulable,
   changesReadiness,

@@ -1,9 +1,11 @@
-/** The parts of a caption. A script doesn't know the language, so it estimates their length in the longest. */
+/** The parts of a caption. */
 import type { Unstructured } from '#cluster/apiserver'
+import type { Statement } from '#live/narrate'
 import type { Phrase, Text } from '#scenes/frames'
-import type { Revision } from './list-revisions.ts'
+import type { Revision } from '#live/records'
 import type { ObjectPrinter } from './print-objects.ts'
 import { resourceTypes } from '#cluster/apiserver'
+import { createStatement } from '#live/narrate'
 import { describeWriter } from './describe-revisions.ts'
 import { formatKind } from './name-objects.ts'
 import { createPhrase, fitsInCaption } from './phrases.ts'
@@ -17,60 +19,13 @@ interface NameOptions {
   getName?: ObjectPrinter['getName']
 }
 
-/** In characters: a caption's two lines, and a list of names. */
-const MAX_LENGTH = { caption: 136, names: 36 }
+/** In characters. */
+const MAX_NAMES_LENGTH = 36
 const MAX_NAMES = 3
-const DEFAULT_LENGTH = 25
 const RE_VOWEL = /^[AEIOU]/
-const WRITER_PREFIX = 'scene.writer.'
 
-/** The length of each message's own words, by the end of its key. */
-const LENGTHS: readonly [key: RegExp, length: number][] = [
-  [/^(?:and|sentences)$|\.(?:writer|acted|named)$/, 3],
-  [
-    /^same-object$|\.(?:objects|watchers|controller|cells?|image|stayed|created|bound|recorded)$|outcomes\.deleted$/,
-    11,
-  ],
-  [/\.(?:received|offline|scaled|started)$|outcomes\.status$/, 17],
-  [
-    /\.(?:completions|endpoints|kept|pods|readiness|rollout|unwatched|unready|hastened|converted|other-namespace|caught-up)$|writes\.status$/,
-    35,
-  ],
-  [
-    /^reasons\.|\.(?:counted|surplus|same-name|replica-failure|restarted)$|writes\.(?:deleted|finalized|held|mixed)$/,
-    45,
-  ],
-  [/\.terminating$/, 55],
-  [/outcomes\.(?:held|restarts|terminated)$/, 70],
-]
-/** The parameters that a message quotes. The others choose its wording. */
-const RE_QUOTED_PARAM =
-  /^(?:first|last|writer|named?|subject|objects?|pods|replaced|action|detail|kind|status|reasons?|resources|before|after)$/
-
-export function estimateLength(text: Text): number {
-  if (typeof text === 'string') return text.length
-  if (text.key.startsWith(WRITER_PREFIX)) return text.key.replace(WRITER_PREFIX, '').replace('-', ' de ').length
-
-  const ownLength = LENGTHS.find(([pattern]) => pattern.test(text.key))?.[1] ?? DEFAULT_LENGTH
-  return Object.entries(text.params ?? {})
-    .filter(([name, value]) => RE_QUOTED_PARAM.test(name) && typeof value !== 'number')
-    .reduce((sum, [, value]) => sum + estimateLength(value as Text), ownLength)
-}
-
-export function fitsCaption(sentences: readonly Phrase[]): boolean {
-  return sentences.reduce((sum, sentence) => sum + estimateLength(sentence), 0) <= MAX_LENGTH.caption
-}
-
-/** Keeps the first sentence, and each of the others for which there is still room. */
-export function selectFitting(sentences: readonly Phrase[]): Phrase[] {
-  const kept = sentences.slice(0, 1)
-  for (const sentence of sentences.slice(1)) if (fitsCaption([...kept, sentence])) kept.push(sentence)
-
-  return kept
-}
-
-export function joinSentences(phrases: readonly Phrase[]): Phrase {
-  return phrases.reduce((first, last) => ({ key: 'sentences', params: { first, last } }))
+export function toStatement(priority: number, { key, params }: Phrase): Statement {
+  return createStatement(priority, key, params)
 }
 
 export function joinNames(names: readonly string[]): Text {
@@ -81,7 +36,7 @@ export function joinNames(names: readonly string[]): Text {
 /** Long names of watchers are counted instead. */
 export function nameWatchers(names: readonly string[]): { subject: Text; count: number } {
   const count = names.length
-  const isLong = names.join(' and ').length > MAX_LENGTH.names
+  const isLong = names.join(' and ').length > MAX_NAMES_LENGTH
   return { subject: isLong ? createPhrase('watchers', { count }) : joinNames(names), count }
 }
 
@@ -91,7 +46,7 @@ export function nameWriter({ request }: Revision, writers = 1): Phrase {
 
 /** `pod A`, `pods A and B`, or `5 pods` if the names are too long or private. */
 export function nameObjects(printer: ObjectPrinter, objects: readonly Unstructured[], options: NameOptions = {}): Text {
-  const { position = 'inner', isBare, maxLength = MAX_LENGTH.names, getName = printer.getShortName } = options
+  const { position = 'inner', isBare, maxLength = MAX_NAMES_LENGTH, getName = printer.getShortName } = options
   const count = objects.length
   const first = objects[0]!
   const isOneKind = objects.every(({ kind }) => kind === first.kind)

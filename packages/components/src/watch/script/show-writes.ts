@@ -1,6 +1,6 @@
 import type { Show, Warn } from '#scenes/input'
 import type { WatchInput } from '../input/watch-input.ts'
-import type { RecordedWrite } from './record-writes.ts'
+import type { RecordedWrite } from './recorded-write.ts'
 import { ALL_NAMESPACES } from '../input/watch-input.ts'
 import { OFFLINE_NOTICE, SILENCE_NOTICE, STALL_NOTICES } from '../input/watch-notices.ts'
 import { findSendingWatcher, findSwitchId } from './identify-clients.ts'
@@ -50,7 +50,7 @@ function reportNotices(input: WatchInput, recording: readonly RecordedWrite[], w
 }
 
 export function showWrites(input: WatchInput, recording: readonly RecordedWrite[], show: Show, warn?: Warn): void {
-  for (const { path, message } of recording.flatMap(({ warnings }) => warnings)) warn?.(path, message)
+  for (const { path, message } of recording.flatMap(({ warnings }) => warnings ?? [])) warn?.(path, message)
 
   if (warn && !input.continues) reportNotices(input, recording, warn)
   showPanels(input, recording, show)

@@ -1,19 +1,17 @@
 /** Explains a step of a watch: what was written, and what each watcher got. It gives no cause that the trace lacks. */
+import type { Statement } from '#live/narrate'
 import type { Phrase } from '#scenes/frames'
-import type { NoRevision } from '../../commands/describe-command.ts'
-import type { WatchAction } from './cluster-actions.ts'
+import type { WatchAction } from './recorded-write.ts'
 import type { Delivery } from './list-deliveries.ts'
-import type { Revision } from './list-revisions.ts'
+import type { Revision, ShownOutcome } from '#live/records'
 import type { StepContext } from './print-objects.ts'
-import { parseSleepSeconds } from '#compiler/sleep'
-import { truncateWords } from '../../commands/truncate-words.ts'
-import { API_SERVER } from './cluster-actions.ts'
+import { API_SERVER } from './recorded-write.ts'
 import { listLatest } from './explain-state.ts'
-import { explainWrite } from './explain-write.ts'
+import { explainFieldChange, explainWrite } from './explain-write.ts'
 import { groupBy } from './group-by.ts'
 import { listClients, listDeliveries } from './list-deliveries.ts'
 import { createPhrase } from './phrases.ts'
-import { fitsCaption, joinNames, joinSentences, nameObjects, nameWatchers, selectFitting } from './sentences.ts'
+import { joinNames, nameObjects, nameWatchers, toStatement } from './sentences.ts'
 
 /** The most surprising come first, because a caption may not have room for all. */
 const REASONS = [
@@ -31,9 +29,6 @@ const REASONS = [
 /** These have their message with the scene's captions. */
 const SCENE_REASONS = ['left', 'entered', 'deleted', 'added', 'modified', 'unmatched']
 const RE_CONVERSION = /\.(?:left|entered|converted)$/
-const MAX_ERROR_LENGTH = 80
-/** It takes about as much room as "In etcd, revision 7 is a PUT." */
-const STORAGE_NOTE = createPhrase('other-namespace')
 
 /** An event has another type than its revision when the object starts or stops matching the selector. */
 function getReason(
@@ -51,7 +46,7 @@ function getReason(
 }
 
 /** One sentence for each group of clients that got the same. `isBrief` is set if they follow the write's sentence. */
-export function explainWatchers(context: StepContext, main: readonly Revision[], isBrief: boolean): Phrase[] {
+function explainWatchers(context: StepContext, main: readonly Revision[], isBrief: boolean): Phrase[] {
   const clients = listClients(context)
   const objects = listLatest(main)
   const results = listDeliveries(context, main)
@@ -80,39 +75,34 @@ export function explainWatchers(context: StepContext, main: readonly Revision[],
 /** The parameters of the `stored` caption. */
 export function explainStorage(context: StepContext, main: readonly Revision[]): NonNullable<Phrase['params']> {
   const { type, number } = main[0]!
-  const openings = explainWrite(context, main)
-  const write = openings.find(opening => fitsCaption([opening, STORAGE_NOTE])) ?? openings.at(-1)!
-
-  return { write, type, revision: String(number) }
+  return { write: explainWrite(context, main), type, revision: String(number) }
 }
 
-/** The caption of a step that only delivers a revision. */
-export function explainDelivery(context: StepContext, main: readonly Revision[]): Phrase {
-  return joinSentences(selectFitting(explainWatchers(context, main, false)))
+/** For a step that only delivers a revision. If that is just MODIFIED for all, it also says what has changed. */
+export function explainDelivery(context: StepContext, main: readonly Revision[]): Statement[] {
+  const reasons = explainWatchers(context, main, false)
+  if (reasons.some(({ key }) => key !== 'reasons.modified'))
+    return reasons.map((reason, index) => toStatement(Math.min(index, 1), reason))
+
+  const change = explainFieldChange(context.printer, main[0]!) ?? explainWrite(context, main)
+  return [toStatement(0, change), ...explainWatchers(context, main, true).map(reason => toStatement(2, reason))]
 }
 
-/** The caption of a step that writes and delivers. The write gives way to a conversion, since the chart shows it. */
-export function explainStep(context: StepContext, main: readonly Revision[]): Phrase {
-  const reasons = explainWatchers(context, main, true)
-  const conversions = RE_CONVERSION.test(reasons[0]!.key) ? reasons.slice(0, 2) : []
-  const openings = explainWrite(context, main)
-
-  const findOpening = (kept: readonly Phrase[]) => openings.find(opening => fitsCaption([opening, ...kept]))
-  const opening = findOpening(conversions) ?? findOpening(conversions.slice(0, 1))
-  return opening ? joinSentences(selectFitting([opening, ...reasons])) : explainDelivery(context, main)
+/** For a step that writes and delivers. The write gives way to a conversion, since the chart shows it. */
+export function explainStep(context: StepContext, main: readonly Revision[]): Statement[] {
+  const reasons = explainWatchers(context, main, true).map((reason, index) =>
+    toStatement(index === 0 && RE_CONVERSION.test(reason.key) ? 0 : 2, reason),
+  )
+  return [toStatement(1, explainWrite(context, main)), ...reasons]
 }
 
 export function explainAction({ verb, target }: WatchAction): Phrase {
   if (target === API_SERVER) return createPhrase(`actions.${verb}-server`)
-  return createPhrase(`actions.${verb}`, verb === 'sleep' ? { seconds: parseSleepSeconds(target) } : { target })
+  return createPhrase(`actions.${verb}`, verb === 'sleep' ? { seconds: Number(target) } : { target })
 }
 
-/** Quotes the error, for which a card has no room. */
-export function explainError({ isFailure, request, status, message }: NoRevision): Phrase {
-  const error = message?.split(' is forbidden: ').at(-1)
-  if (error && !status?.endsWith('Conflict'))
-    return createPhrase('quoted-error', { status: status ?? 'kubectl', error: truncateWords(error, MAX_ERROR_LENGTH) })
-
+/** The picture has the error itself. */
+export function explainNoRevision({ isFailure, request, status }: ShownOutcome): Phrase {
   if (!isFailure) return createPhrase(request ? 'unchanged' : 'not-sent')
   return status ? createPhrase('refused', { status, reason: status.split(' ')[1] ?? '' }) : createPhrase('failed')
 }

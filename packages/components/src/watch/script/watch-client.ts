@@ -1,13 +1,14 @@
 /** A watcher of a custom watch, as a client of the simulated API server. */
 import type { ResourceType, Unstructured, WatchEvent } from '#cluster/apiserver'
 import type { Simulation } from '#cluster/simulation'
+import type { Revision } from '#live/records'
 import type { PodWatcher } from '#scenes/frames'
 import type { Watcher } from '../input/watch-input.ts'
 import { compileWatchSelectors, getApiServer, resourceTypes, sendAndWait } from '#cluster/apiserver'
 import { clusterHandlers, connect, runUntil } from '#cluster/simulation'
 import { readChoice, SceneInputError } from '#scenes/input'
 import { ALL_NAMESPACES } from '../input/watch-input.ts'
-import { getCachedResource } from './list-revisions.ts'
+import { getCachedResource } from '#live/records'
 
 type ServedResource = Pick<ResourceType, 'group' | 'version' | 'resource' | 'kind' | 'namespaced'>
 
@@ -35,10 +36,12 @@ export interface WatchClient {
   disconnect: () => number
   /** Watches from that `resourceVersion`. */
   resume: () => void
-  /** Lists again and watches from there, as a program does when it starts. */
-  restart: () => void
-  /** Takes the events that have arrived. After 410 Gone, it lists again. */
-  receive: () => void
+  /** Returns the current objects, without changing what it knows. */
+  list: () => WatchResponse
+  /** Takes a list and watches from there, as a program does when it starts. */
+  restart: (list: WatchResponse) => void
+  /** Takes the events that have arrived for a command's revisions. After 410 Gone, it lists again. */
+  receive: (revisions: readonly Revision[]) => void
 }
 
 /** Longer than all commands together, so that the API server never ends the watch. */
@@ -112,7 +115,8 @@ export function startWatchClient(cluster: Simulation, watcher: Watcher, inputPat
 
   const connection = connect(cluster)
   const events = new Map<number, string>()
-  const responses = [listObjects(cluster, path, inputPath)]
+  const list = () => listObjects(cluster, path, inputPath)
+  const responses = [list()]
   const getResourceVersion = () => responses.at(-1)!.revision
   let closeWatch: () => void
   let isExpired = false
@@ -144,20 +148,20 @@ export function startWatchClient(cluster: Simulation, watcher: Watcher, inputPat
     return getResourceVersion()
   }
 
-  function restart(): void {
+  function restart(response: WatchResponse): void {
     closeWatch()
-    responses.push(listObjects(cluster, path, inputPath))
+    responses.push(response)
     openWatch()
   }
 
   function receive(): void {
     connection.deliver()
-    if (isExpired) restart()
+    if (isExpired) restart(list())
   }
 
   openWatch()
 
   const { kind, namespaced: isNamespaced } = resource
   const selects = createSelection(cluster, watcher, kind)
-  return { kind, isNamespaced, events, responses, selects, disconnect, resume: openWatch, restart, receive }
+  return { kind, isNamespaced, events, responses, selects, disconnect, resume: openWatch, list, restart, receive }
 }

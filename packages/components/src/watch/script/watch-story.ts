@@ -29,7 +29,7 @@ export interface StoryPanel extends Pick<WatchPanel, 'name' | 'program' | 'watch
   isOffline: readonly boolean[]
 }
 
-export interface StoryStep extends Pick<WatchPanelsChart, 'apiServer' | 'command' | 'writeIndex' | 'phase'> {
+export interface StoryStep extends Pick<WatchPanelsChart, 'apiServer' | 'command' | 'output' | 'writeIndex' | 'phase'> {
   /** The revisions that its caption is about. */
   focus: readonly number[]
   /** Those of its other sentences. */
@@ -45,6 +45,9 @@ export interface WatchStory {
 
 /** The step of what is there from the start. */
 export const BEFORE = -1
+
+/** The text of a row whose object's name is private. */
+export const UNNAMED = '…'
 
 /** In characters: a message without its parameters. */
 const MESSAGE_LENGTH = 6
@@ -65,7 +68,9 @@ export function createSilence(step: number, command: string): StoryRow {
 }
 
 /** In characters, whatever the language. */
-export function estimateText(text: Text | number): number {
+export function estimateText(text: Text | number | readonly Text[]): number {
   if (typeof text !== 'object') return String(text).length
+  if (!('key' in text)) return sum(text.map(estimateText))
+
   return MESSAGE_LENGTH + sum(Object.values(text.params ?? {}).map(estimateText))
 }

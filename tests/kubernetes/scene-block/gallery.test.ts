@@ -91,6 +91,7 @@ const CAUSES: [title: string, sentence: string][] = [
   ['A quota limits the pods', 'refuses to create another pod: exceeded quota: small.'],
   ['A wrong image stalls a rollout', 'D can’t start: ErrImagePull.'],
   ['An init container waits for a Service', 'app waits for its init container'],
+  ['An autoscaler follows the load', 'CPU is at 300% for a target of 50%, so the autoscaler scales web from 1 to 4.'],
 ]
 
 it.each(CAUSES)('names the cause in "%s"', async (title, sentence) => {

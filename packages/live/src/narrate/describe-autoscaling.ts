@@ -105,7 +105,10 @@ export function describeAutoscaling(context: ClickContext): Statement[] {
 /** The last measurement. After a `sleep`, or while the controllers are stopped, it could be out of date. */
 export function describeUsage({ record, after, changes }: ClickContext): Statement[] {
   const isSettled = record.command.seconds === undefined && after.switches.controllers === 'on'
-  const isAffected = record.facts.some(({ type }) => /^(?:load-set|autoscaler-created|workload-scaled)$/.test(type))
+  const hasLoad = Object.keys(after.loads).length > 0
+  const isAffected = record.facts.some(
+    ({ type }) => type === 'load-set' || type === 'workload-scaled' || (type === 'autoscaler-created' && hasLoad),
+  )
   if (!isSettled || !isAffected) return []
 
   // A decision has its own measurement.

@@ -1,5 +1,12 @@
 /** Decides whether a scene shows the effect of a field that the simulator ignores. */
 import type { ExecutedCommand } from './list-executed.ts'
+import { RE_NOT_MODELLED_WARNING } from './describe-error.ts'
+
+interface IgnoredField {
+  message: string
+  field: string
+  isVisible: boolean
+}
 
 const RE_TRAFFIC = /\b(?:exec|logs|curl|wget)\b/
 const RE_INSIDE = /\b(?:exec|logs)\b/
@@ -33,6 +40,14 @@ const EFFECTS: readonly [field: RegExp, ShowsEffect][] = [
   ],
 ]
 
-export function showsField(field: string, later: readonly ExecutedCommand[]): boolean {
-  return EFFECTS.find(([pattern]) => pattern.test(field))?.[1](later) ?? true
+/** Reads kubectl's warnings. `later` has the command that printed them, and those after it. */
+export function listIgnoredFields(output: string, later: readonly ExecutedCommand[] = []): IgnoredField[] {
+  const warnings = output.split('\n').filter(line => RE_NOT_MODELLED_WARNING.test(line))
+
+  return warnings.map(line => {
+    const message = line.replace('Warning: ', '')
+    const field = message.split(': ')[1]!
+    const isVisible = EFFECTS.find(([pattern]) => pattern.test(field))?.[1](later) ?? true
+    return { message, field, isVisible }
+  })
 }

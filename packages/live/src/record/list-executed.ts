@@ -41,7 +41,7 @@ function undo(objects: readonly KubernetesObject[], revisions: readonly Revision
   const byUid = new Map(objects.map(object => [object.metadata.uid, object]))
   for (const { type, object, previous = object } of revisions.toReversed()) {
     if (type === 'ADDED') byUid.delete(object.metadata.uid)
-    else byUid.set(object.metadata.uid, previous)
+    else byUid.set(object.metadata.uid, previous as KubernetesObject)
   }
   return [...byUid.values()]
 }

@@ -5,8 +5,7 @@ import type { Recorder } from './recorder.ts'
 import type { CommandRecord } from './recording.ts'
 import { isKnownImage } from '#cluster/kubelet'
 import { isForeignVolume } from '#cluster/scheduler'
-import { RE_NOT_MODELLED_WARNING } from './describe-error.ts'
-import { shows, showsField } from './field-effects.ts'
+import { listIgnoredFields, shows } from './field-effects.ts'
 import { listExecuted } from './list-executed.ts'
 
 export interface UnmodelledFeature {
@@ -39,14 +38,7 @@ const isSame = (a: KubernetesObject) => (b: KubernetesObject) => a.metadata.uid 
 const getUid = ({ metadata }: KubernetesObject) => metadata.uid!
 
 const findIgnoredFields: Rule = ({ record }, later) =>
-  record.output
-    .split('\n')
-    .filter(line => RE_NOT_MODELLED_WARNING.test(line))
-    .map(line => {
-      const message = line.replace('Warning: ', '')
-      const field = message.split(': ')[1]!
-      return { type: 'field', message, field, isVisible: showsField(field, later) }
-    })
+  listIgnoredFields(record.output, later).map(ignored => ({ ...ignored, type: 'field' }))
 
 function listMountingPods({ pods }: ExecutedCommand, { metadata }: PersistentVolumeClaim): Pod[] {
   return pods

@@ -1,13 +1,6 @@
 /** What a picture may show of a command and its output. */
 import type { Recorder } from './recorder.ts'
-import type {
-  CommandEffects,
-  CommandRequest,
-  ShownCommand,
-  ShownOutcome,
-  ShownOutput,
-  UnmodelledWarning,
-} from './recording.ts'
+import type { CommandEffects, CommandRequest, ShownCommand, ShownOutcome, ShownOutput } from './recording.ts'
 import { RE_WORD } from '#cluster/privacy'
 import {
   describeError,
@@ -36,10 +29,6 @@ const RE_CONFIRMATION =
 const RE_PREAMBLE =
   /^(?:Operation cannot be fulfilled on |error when evicting )[^:]+: |^[^:]+ is (?:forbidden|invalid): /
 const RE_MESSAGE_END = /; please|: (?:Invalid value: )?(?:\w+\.\w+)?"?[[{]/
-const RE_UNMODELLED_FIELD = /not modelled: ([^\s:]+):.*/g
-/** What acts only inside a container or on traffic, and so changes no object. */
-const RE_INVISIBLE_FIELD =
-  /Ingress|NetworkPolicy|securityContext|dns|host(?:Aliases|PID|IPC|Users|name|Port)|FQDN|shareProcess|imagePullSecrets|terminationMessage|volumeMounts|trafficDistribution/
 
 /** A command as one line. A here-document's body is left out. */
 export function formatCommand({ text }: { text: string }): string {
@@ -116,21 +105,6 @@ function describeOutcome(recorder: Recorder, effects: CommandEffects): ShownOutc
   }
 }
 
-export function listUnmodelledWarnings(output: string): UnmodelledWarning[] {
-  return Array.from(output.matchAll(RE_UNMODELLED_FIELD))
-    .filter(([, field]) => !RE_INVISIBLE_FIELD.test(field!))
-    .map(([message, field]) => ({ message, field: field! }))
-}
-
-/** A warning points into the file if the command names only one. */
-function listWarnings({ options }: Recorder, { command, output, isError }: CommandEffects): UnmodelledWarning[] {
-  const words: string[] = command.text.split(/[\s="']+(?:\.\/)?/)
-  const files = Object.keys(options.files ?? {}).filter(name => words.includes(name))
-  const file = files.length === 1 ? files[0] : undefined
-
-  return isError ? [] : listUnmodelledWarnings(output).map(warning => ({ ...warning, file }))
-}
-
 export function showCommand(recorder: Recorder, effects: CommandEffects): ShownCommand {
   const { command, hasActed, isError } = effects
   const line = recorder.options.isVerbatim ? formatCommand(command) : filterLine(recorder, command)
@@ -143,6 +117,5 @@ export function showCommand(recorder: Recorder, effects: CommandEffects): ShownC
     isIdle: command.text !== '' && !hasEffect && (RE_WAIT.test(command.text) || !output),
     user: findUser(line),
     outcome: describeOutcome(recorder, effects),
-    warnings: listWarnings(recorder, effects),
   }
 }

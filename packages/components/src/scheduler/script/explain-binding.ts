@@ -65,7 +65,7 @@ function explainBestScore(chart: DecisionChart): Phrase {
   // The rule that the author wrote says more than the score that chose among the remaining nodes.
   if (filter && causes[0]!.rule) return createPhrase(chart, 'remaining', { ...win, filter })
 
-  const isClause = typeof win.reason === 'object' && win.reason.key === 'scene.chart.reason'
+  const isClause = typeof win.reason === 'object' && 'key' in win.reason && win.reason.key === 'scene.chart.reason'
   const scored = createPhrase(chart, 'scored', isClause ? { ...win, outcome: 'clause' } : win)
   if (!hasShortNames(chart)) return scored
   if (isTaintTolerated(chart)) return createPhrase(chart, 'tolerated', { scored })

@@ -2,6 +2,6 @@
 export { describeState } from './src/narrate/describe-click.ts'
 export { narrate } from './src/narrate/narrate.ts'
 export { omitPrivate } from './src/narrate/omit-private.ts'
-export type { Statement, Topic } from './src/narrate/statement.ts'
+export type { Statement } from './src/narrate/statement.ts'
 export { createStatement } from './src/narrate/statement.ts'
-export { describeDuration, labelActor, toCaption } from './src/narrate/to-caption.ts'
+export { toCaption } from './src/narrate/to-caption.ts'

@@ -99,7 +99,7 @@ it.each<[string, number, string]>([
   ['visitors: shop\n---\nkubectl get nodes', 8, 'there is no Service "shop"'],
   ['nodes: 1\n---\nkubectl create deployment web --image=nginx --replicas=7', 10, 'node-1 has 7 pods, and 6 fit'],
   ['kubectl create deployment web --image=nginx --replicas=5000', 8, 'Use fewer replicas'],
-  ['sleep 901', 8, 'up to 900'],
+  ['sleep 901\nkubectl get pods', 8, 'up to 900'],
   ['kubectl get nodes\n'.repeat(21), 28, 'more than 20 clicks'],
 ])('reports %j at its line', async (block, line, message) => {
   await expect(

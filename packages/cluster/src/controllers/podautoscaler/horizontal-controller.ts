@@ -5,7 +5,7 @@
  */
 import type { HorizontalPodAutoscaler } from '../../objects.ts'
 import type { Controller, Sync } from '../controller-interface.ts'
-import type { MetricFailure, Proposal, Scale } from './propose-replicas.ts'
+import type { MetricFailure, ReplicaProposal, Scale } from './propose-replicas.ts'
 import type { ScalingHistory, ScalingState } from './scaling-limits.ts'
 import { formatTimestamp } from '../../apiserver/request-context.ts'
 import { getResourcePath } from '../../informer/send-api-request.ts'
@@ -77,9 +77,9 @@ function* checkSingleAutoscaler(pass: Reconciliation, scale: Scale): Sync<string
 }
 
 /** Returns the highest proposal of the metrics, or an error. A missing metric only prevents scaling down. */
-function* evaluateMetrics(pass: Reconciliation, scale: Scale): Sync<Proposal | string> {
+function* evaluateMetrics(pass: Reconciliation, scale: Scale): Sync<ReplicaProposal | string> {
   const { autoscaler, status } = pass
-  const results: (Proposal | MetricFailure)[] = []
+  const results: (ReplicaProposal | MetricFailure)[] = []
   for (const metric of autoscaler.spec.metrics ?? []) results.push(yield* proposeReplicas(autoscaler, scale, metric))
   status.currentMetrics = results.map(result => ('status' in result ? result.status : { type: '' }))
 
@@ -101,7 +101,7 @@ function* evaluateMetrics(pass: Reconciliation, scale: Scale): Sync<Proposal | s
 }
 
 /** Applies the windows and limits to a proposal, and adds it to the history. */
-function normalizeProposal(pass: Reconciliation, state: ScalingState, proposal: Proposal): Decision {
+function normalizeProposal(pass: Reconciliation, state: ScalingState, proposal: ReplicaProposal): Decision {
   const { history, currentReplicas, now } = state
   const stabilized = stabilizeReplicas(state, proposal.replicas)
   const isHeldBack = state.spec.behavior && proposal.replicas >= currentReplicas

@@ -17,7 +17,7 @@ export interface Scale {
   status: { selector?: string }
 }
 
-export interface Proposal {
+export interface ReplicaProposal {
   replicas: number
   /** The metric, as events and conditions name it. */
   description: string
@@ -49,7 +49,7 @@ export function* proposeReplicas(
   { spec }: HorizontalPodAutoscaler,
   scale: Scale,
   { type, resource }: MetricSpec,
-): Sync<Proposal | MetricFailure> {
+): Sync<ReplicaProposal | MetricFailure> {
   const subject = resource ? `${resource.name} resource metric value` : `${type.toLowerCase()} metric value`
   const fail = (problem: string) => ({ reason: `FailedGet${type}Metric`, subject, problem })
   if (type !== 'Resource' || resource?.name !== 'cpu') return fail("not modelled: metrics other than the pods' CPU")

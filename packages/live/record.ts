@@ -1,6 +1,6 @@
 /** The recorder behind scene blocks, watches and labs. It loads kubectl, so import it on demand. */
+export { applyUnseen, runUnseen } from './src/record/apply-unseen.ts'
 export { addManifest } from './src/record/private-values.ts'
-export { listIgnoredFields } from './src/record/field-effects.ts'
 export type { UnmodelledFeature } from './src/record/list-unmodelled.ts'
 export { listUnmodelled } from './src/record/list-unmodelled.ts'
 export { readListedCommand } from './src/record/read-commands.ts'

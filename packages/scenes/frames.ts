@@ -29,6 +29,7 @@ export type {
   RaftView,
   RequestStagesView,
 } from './src/frames/detail-views.ts'
+export { dropHash } from './src/frames/drop-hash.ts'
 export type { Card, Id, Node, Pod } from './src/frames/frame-parts.ts'
 export type { Clock, Figure, FrameContent, Message, SceneFrame } from './src/frames/frame.ts'
 export {

@@ -595,6 +595,7 @@ scene:
   terms:
     percent: '{percent, number}%'
     pods: '{count, number} pods'
+    nodes: '{count, number} nodes'
     seconds: '{count, number} s'
     minutes: '{count, number} min'
     label: >-
@@ -698,8 +699,6 @@ scene:
     still-waits: '{pods} still {count, plural, one {waits} other {wait}}.'
     node-labelled: '{actor} labels {node} with {labels}.'
     node-unlabelled: '{actor} removes {labels} from the labels of {node}.'
-    same-for-nodes: The same goes for {nodes}.
-    same-for-many: The same goes for {total, number} more nodes.
     preempt: The scheduler preempts {pods} to make room for a pod with a higher priority.
     toleration: '{delay} later, the toleration runs out and {pods} {count, plural, one {is} other {are}} evicted.'
     taint-evict: '{pods} {count, plural, one {is} other {are}} evicted because of a NoExecute taint.'
@@ -714,8 +713,8 @@ scene:
     node-lost: '{delay} later, the node controller marks {node} NotReady: its heartbeats have stopped.'
     node-not-ready: '{node} is NotReady.'
     node-ready: '{node} is Ready.'
-    node-cordoned: '{actor} cordons {node}, which makes it unschedulable{except, select, daemonsets {, except for DaemonSet pods} other {}}.'
-    node-uncordoned: '{actor} uncordons {node}. It is schedulable again, but running pods don’t move to it.'
+    node-cordoned: '{actor} cordons {node}, which makes {total, plural, one {it} other {them}} unschedulable{except, select, daemonsets {, except for DaemonSet pods} other {}}.'
+    node-uncordoned: '{actor} uncordons {node}. {total, plural, one {It is} other {They are}} schedulable again, but running pods don’t move to {total, plural, one {it} other {them}}.'
     node-tainted: '{actor} taints {node} with {taints}.'
     node-untainted: '{actor} removes {taints} from {node}.'
     node-deleted: '{actor} deletes {node}.'

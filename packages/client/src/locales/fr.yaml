@@ -588,6 +588,7 @@ scene:
   terms:
     percent: '{percent, number} %'
     pods: '{count, number} pods'
+    nodes: '{count, number} nœuds'
     seconds: '{count, number} s'
     minutes: '{count, number} min'
     label: >-
@@ -691,8 +692,6 @@ scene:
     still-waits: '{pods} {count, plural, one {attend} other {attendent}} toujours.'
     node-labelled: '{actor} pose le label {labels} sur {node}.'
     node-unlabelled: '{actor} retire le label {labels} de {node}.'
-    same-for-nodes: De même pour {nodes}.
-    same-for-many: De même pour {total, number} autres nœuds.
     preempt: Le scheduler préempte {pods} pour faire place à un pod plus prioritaire.
     toleration: '{delay} plus tard, la tolérance expire et {pods} {count, plural, one {est évincé} other {sont évincés}}.'
     taint-evict: '{pods} {count, plural, one {est évincé} other {sont évincés}} à cause d’un taint NoExecute.'
@@ -707,8 +706,8 @@ scene:
     node-lost: '{delay} plus tard, le contrôleur de nœuds marque {node} NotReady : il ne donne plus signe de vie.'
     node-not-ready: '{node} est NotReady.'
     node-ready: '{node} est Ready.'
-    node-cordoned: '{actor} marque {node} comme non planifiable (cordon){except, select, daemonsets {, sauf pour les pods de DaemonSet} other {}}.'
-    node-uncordoned: '{actor} lève le cordon de {node}. Il redevient planifiable, mais les pods existants n’y migrent pas.'
+    node-cordoned: '{actor} marque {node} comme non {total, plural, one {planifiable} other {planifiables}} (cordon){except, select, daemonsets {, sauf pour les pods de DaemonSet} other {}}.'
+    node-uncordoned: '{actor} lève le cordon de {node}. {total, plural, one {Il redevient planifiable} other {Ils redeviennent planifiables}}, mais les pods existants n’y migrent pas.'
     node-tainted: '{actor} pose le taint {taints} sur {node}.'
     node-untainted: '{actor} retire {taints} de {node}.'
     node-deleted: '{actor} supprime {node}.'

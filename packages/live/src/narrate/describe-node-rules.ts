@@ -29,16 +29,17 @@ export function describeNodeLabels({ before, after }: ClickContext): Statement[]
   })
 }
 
-/** When kubectl does the same to several nodes, only the first gets the whole sentence. */
+/** When kubectl does the same to several nodes, one sentence names them all. */
 export function mergeNodeStatements(statements: readonly Statement[]): Statement[] {
   const getId = ({ key, params: { node, ...rest } }: Statement) => JSON.stringify([key, rest.actor ? rest : node])
 
-  return [...Map.groupBy(statements, getId).values()].flatMap(([first, ...others]) => {
-    const nodes = others.map(({ params }) => String(params.node))
-    if (nodes.length === 0) return [first!]
+  return [...Map.groupBy(statements, getId).values()].map(group => {
+    const nodes = group.map(({ params }) => String(params.node))
+    const total = nodes.length
+    const node = total > MAX_LISTED_NODES ? { key: 'scene.terms.nodes', params: { count: total } } : nodes
 
-    const params = { nodes: nodes.slice(0, MAX_LISTED_NODES), total: nodes.length }
-    return [first!, createStatement(1, nodes.length > MAX_LISTED_NODES ? 'same-for-many' : 'same-for-nodes', params)]
+    const [first] = group as [Statement]
+    return { ...first, params: { ...first.params, ...(total > 1 && { node }), total } }
   })
 }
 

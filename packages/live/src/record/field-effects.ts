@@ -2,7 +2,7 @@
 import type { ExecutedCommand } from './list-executed.ts'
 import { RE_NOT_MODELLED_WARNING } from './describe-error.ts'
 
-interface IgnoredField {
+export interface IgnoredField {
   message: string
   field: string
   isVisible: boolean

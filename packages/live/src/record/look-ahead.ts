@@ -1,5 +1,6 @@
 /** Replays a command's actions on a copy of the cluster, to find its states and the time at which they end. */
 import type { ClusterRun } from '../cluster-run.ts'
+import type { ClusterState } from './cluster-state.ts'
 import type { ApiWrite, CommandEffects, Fact } from './recording.ts'
 import type { Settling } from './settle.ts'
 import { getApiServer } from '#cluster/apiserver'
@@ -40,6 +41,12 @@ const POLL_MS = 1_000
 const JOB_MS = 120_000
 const STILL_CHANGING = 'the cluster is still changing after 10 minutes. Add "sleep SECONDS" after the command'
 
+/** @throws {CommandError} */
+function checkSize({ pods }: ClusterState, maxPods: number): void {
+  const count = Object.values(pods).filter(({ status }) => status !== 'terminating').length
+  if (count > maxPods) throw new CommandError(`this creates more than ${maxPods} pods. Use fewer replicas`)
+}
+
 function isPollDue({ state, lastChange, commandEnd }: Settling, now: number): boolean {
   const interval = now < commandEnd + POLL_MS ? POLL_MS / 4 : POLL_MS
   return (getErrorRate(state) > 0 || now < lastChange + SETTLE_MS) && now > state.time + interval
@@ -72,11 +79,11 @@ export function lookAhead(original: ClusterRun, options: LookAheadOptions): Futu
     done: run.done,
   })
   let seen = readProgress()
+  checkSize(states[0], maxPods)
 
   function recordState(): void {
     const state = readClusterState(cluster, service)
-    if (Object.values(state.pods).filter(({ status }) => status !== 'terminating').length > maxPods)
-      throw new CommandError(`this creates more than ${maxPods} pods. Use fewer replicas`)
+    checkSize(state, maxPods)
 
     // Several batches of events can share a time. Only the last state can be replayed.
     if (state.time === settling.state.time && states.length > 1) states.pop()

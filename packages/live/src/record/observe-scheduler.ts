@@ -45,10 +45,12 @@ export function observeScheduler(cluster: Simulation): Observer<SchedulingCycle>
     scheduler.decisions = new Proxy(scheduler.decisions, {
       set(decisions, key, decision: SchedulingDecision) {
         recordCycle(decision)
-        return Reflect.set(decisions, key, decision)
+        // Copies of the cluster share a frozen decision, which has a verdict for every node.
+        return Reflect.set(decisions, key, Object.freeze(decision))
       },
     })
   }
 
+  update()
   return { update, take: () => cycles.splice(0) }
 }

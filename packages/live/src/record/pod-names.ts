@@ -1,6 +1,7 @@
 /** What pictures call pods: `A` or `web-1` for `web-5cc9cc9585-fvqk5`. Commands accept both. */
 import type { ShortNames } from '../short-names.ts'
 import type { PodState } from './cluster-state.ts'
+import { dropHash } from '#scenes/frames'
 
 export interface PodName {
   /** As the API server has it. */
@@ -72,6 +73,7 @@ export function listShortNames({ pods }: PodNames): ShortNames {
   const shortNames = new Map<string, string>()
   for (const { name, numbered, letter } of pods.values()) {
     shortNames.set(numbered, name)
+    shortNames.set(dropHash(name), name)
     if (letter) shortNames.set(letter, name)
   }
 

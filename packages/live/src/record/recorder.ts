@@ -59,7 +59,7 @@ export interface Recorder {
   cycles: Observer<SchedulingCycle>
 }
 
-const DEFAULT_MAX_PODS = 100
+export const DEFAULT_MAX_PODS = 100
 /** Even with `sleep 0`, a record has the command's own effect. The controllers take longer to react. */
 const OWN_EFFECT_MS = 15
 const NO_RESULT: CommandResult = { output: '', isError: false, requests: [], hasActed: false }

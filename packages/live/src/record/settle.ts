@@ -50,6 +50,10 @@ function mayChangeLater(cluster: Simulation, state: ClusterState): boolean {
   )
 }
 
+function getQuietTime(cluster: Simulation, state: ClusterState): number {
+  return mayChangeLater(cluster, state) ? QUIET_MS.uncertain : QUIET_MS.healthy
+}
+
 function getLatestRevision(cluster: Simulation): number {
   return Object.values(getApiServer(cluster).server.caches)
     .filter(({ resource }) => !RESTLESS_RESOURCES.has(resource))
@@ -58,7 +62,7 @@ function getLatestRevision(cluster: Simulation): number {
 
 export function startSettling(cluster: Simulation, state: ClusterState, commandEnd: number): Settling {
   const revision = getLatestRevision(cluster)
-  return { state, revision, commandEnd, lastChange: commandEnd, quiet: QUIET_MS.uncertain }
+  return { state, revision, commandEnd, lastChange: commandEnd, quiet: getQuietTime(cluster, state) }
 }
 
 /** Moves on to the cluster's next state, and returns what has changed. */
@@ -74,8 +78,7 @@ export function trackState(
 
   settling.state = state
   if (changes.some(({ isRepeat }) => !isRepeat)) settling.lastChange = Math.max(settling.lastChange, state.time)
-  if (state.time - settling.lastChange < QUIET_MS.healthy)
-    settling.quiet = mayChangeLater(cluster, state) ? QUIET_MS.uncertain : QUIET_MS.healthy
+  if (state.time - settling.lastChange < QUIET_MS.healthy) settling.quiet = getQuietTime(cluster, state)
 
   return changes
 }

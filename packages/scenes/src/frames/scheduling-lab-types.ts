@@ -15,6 +15,8 @@ export interface LabNode {
   label: string
   /** In the chart's `unit`. */
   allocatable: number
+  /** Empty if it is up and Ready. */
+  outages: readonly ('off' | 'cut' | 'notready' | 'deleted')[]
   lids: readonly LabLid[]
   /** Those that a pod's rules read, or that a command changes. `isChanged` refers to the step's command. */
   labels: readonly { text: string; isChanged: boolean; isRemoved: boolean }[]
@@ -38,13 +40,15 @@ export interface LabPod {
   rejection?: number
   /** Any other reason why it is Pending. Shorter wordings follow the fullest, each after ` | `. */
   note?: Text
-  departure?: 'preempted' | 'drained' | 'tainted' | 'expired' | 'deleted' | 'completed' | 'failed'
+  departure?: 'preempted' | 'drained' | 'tainted' | 'deleted' | 'completed' | 'failed'
 }
 
 export interface SchedulingLabChart {
   type: 'scheduling-lab'
   /** Missing before the first command. */
   command?: string
+  /** What it printed, laid out for a slide. */
+  output?: { lines: readonly string[]; isError: boolean }
   /** The drawn nodes that exist in this step. */
   nodes: readonly LabNode[]
   hiddenNodeCount: number

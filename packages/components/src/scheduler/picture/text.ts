@@ -1,7 +1,7 @@
 /** Fits the scheduling chart's names and reasons, whose length the author and the scheduler decide. */
 import type { ChartCanvas } from '#scenes/charts'
 import type { ComparedNode, NodeTaint } from '#scenes/frames'
-import { dropHash } from '../script/label-pods.ts'
+import { dropHash } from '#scenes/frames'
 import { stripPrefix } from '../script/scheduler-filters.ts'
 
 export type Translate = ChartCanvas['t']

@@ -30,5 +30,5 @@ it.each([
   const imports = [...listStaticImports(resolve(SOURCE_FOLDER, entry))]
 
   expect(imports.length).toBeGreaterThan(2)
-  expect(imports.filter(name => /\/lab\/|command-runner|#cluster\/(?:kubectl|public-cluster)/.test(name))).toEqual([])
+  expect(imports.filter(name => /\/lab\/|#live\/record$|#cluster\/(?:kubectl|public-cluster)/.test(name))).toEqual([])
 })

@@ -24,7 +24,7 @@ it('gives a new version another colour and number, and a restored one its own ag
 
   expect(outcomes.map(({ text }) => text)).toEqual(['web-1 v1', 'web-2 v2', 'web-3 v1', 'web-4 v3'])
   expect(fills.map(fill => fills.indexOf(fill))).toEqual([0, 1, 0, 3])
-  expect(captions).toContain('web rolls back to v1. The ReplicaSet creates web-3.')
+  expect(captions.join()).toContain('kubectl rolls Deployment web back to an earlier template, with v1.')
   expect(drawings.at(-1)!.altText).toContain('runs web-4 v3')
 })
 
@@ -36,14 +36,14 @@ it.each([
 ])('rolls a %s out', async (kind, replicas, command) => {
   const { captions } = await playLab({ nodes, pods: createWorkload(kind, 'web', replicas, 0), commands: [command] })
 
-  expect(captions.at(-1)).toContain('both web pods now run v2.')
+  expect(captions.at(-1)).toContain('The rollout is complete: 2 pods run v2.')
 })
 
 it('waits for a rollout whose pods are slow to become available', async () => {
   const pods = createWorkload('Deployment', 'web', 2, 0).replace('replicas: 2', 'replicas: 2\n  minReadySeconds: 30')
   const { captions } = await playLab({ nodes, pods, commands: ['kubectl rollout restart deploy/web'] })
 
-  expect(captions.at(-1)).toContain('both web pods now run v2.')
+  expect(captions.at(-1)).toContain('The rollout is complete: 2 pods run v2.')
 })
 
 it.each([

@@ -26,10 +26,10 @@ const OUTCOMES: Record<keyof typeof LABS, [caption: string, shown: Record<string
     },
   ],
   noExecute: [
-    'The taint evicts web-2 and cache. agent tolerates it and stays. web-3 goes to node-2.',
+    'cache and web-2 are evicted because of a NoExecute taint. agent tolerates the taint and stays. web-3 goes to node-2.',
     { 'pod/': 'cache' },
   ],
-  drain: ['logs-1 stays: it belongs to a DaemonSet.', { 'node-1/lid': 'cordoned', 'pod/': 'web-1' }],
+  drain: ['logs-1 stays, because it belongs to a DaemonSet.', { 'node-1/lid': 'cordoned', 'pod/': 'web-1' }],
   retry: [
     'batch has left node-1, so the scheduler retries api and binds it there.',
     { 'node-1/verdict': 'batch has left', 'node-2/verdict': '1 CPU free' },
@@ -57,11 +57,11 @@ const OUTCOMES: Record<keyof typeof LABS, [caption: string, shown: Record<string
     { 'node-3/verdict': 'no new pods', 'node-3/lid': 'cordoned' },
   ],
   budget: [
-    'web-5 stays Pending. A disruption budget keeps web-3 on node-1: 3 of 4 up, and it needs 3.',
+    'web-5 stays Pending. A disruption budget blocks the eviction of web-3: it needs 3 healthy pods and has 3.',
     { 'node-1/verdict': '3 of 4 up' },
   ],
   rollout: [
-    'web-4 goes to node-2. The rollout is complete: both web pods now run v2.',
+    'web-4 goes to node-2. The rollout is complete: 2 pods run v2.',
     { 'remark': '2 more nodes', 'node-2/verdict': 'disk=ssd' },
   ],
   removedLabel: [
@@ -69,10 +69,10 @@ const OUTCOMES: Record<keyof typeof LABS, [caption: string, shown: Record<string
     { 'node-2/labels': 'disk=ssd', 'tray/note': 'needs disk=ssd' },
   ],
   blockedRollout: [
-    'web-3 stays Pending: every node already has a pod with app=web. web-1 and web-2 still run v1.',
+    'web-3 stays Pending: every node already has a pod with app=web. The rollout is unfinished: 2 old pods are still Ready.',
     { 'pod/': 'web-3 v2', 'tray/note': 'anti-affinity' },
   ],
-  badImage: ['web-4 is in ImagePullBackOff. web-1, web-2 and web-3 still run v1.', { 'node-2/verdict': 'ImagePull' }],
+  badImage: ['The rollout is unfinished: 3 old pods are still Ready.', { 'node-2/verdict': 'ImagePull' }],
   crowded: ['node-1 is cordoned', { 'pod/': 'web ×', 'tray/note': 'more' }],
   longNames: ['elasticsearch-master-0 stays Pending', { 'tray/note': '20 CPUs' }],
 }
@@ -155,14 +155,12 @@ it('keeps every command and its outcome within the reserved steps', async () => 
 it('recalls a preemption when the last decision is about a victim’s replacement', async () => {
   const { captions } = await playLab({
     nodes: createNodes({ cpu: 2 }, { cpu: 2 }),
-    pods: createWorkload('Deployment', 'filler', 4, '900m'),
+    pods: createWorkload('StatefulSet', 'filler', 2, 2),
     files: { 'api.yaml': `${PRIORITY_CLASS}---\n${createPod('api', '1500m', { priorityClassName: 'high' })}` },
     commands: ['kubectl apply -f api.yaml'],
   })
 
-  expect(captions.at(-1)).toMatch(
-    /^api \(priority 1,000\) preempted filler-\d and filler-\d\. filler-5 and filler-6 stay .* lacks CPU\.$/,
-  )
+  expect(captions.at(-1)).toMatch(/^api \(priority 1,000\) preempted (filler-\d)\. \1 stays Pending: .* lacks CPU\.$/)
 })
 
 it('names the controller that deletes a pod, unless the command does', async () => {
@@ -176,9 +174,9 @@ it('names the controller that deletes a pod, unless the command does', async () 
   })
 
   expect(captions.slice(-3)).toEqual([
-    'node-1 loses the label disk. The DaemonSet no longer selects node-1, and deletes logs-1.',
-    'The StatefulSet deletes db-1.',
-    'db-0 is deleted.',
+    expect.stringContaining('removes disk=ssd from the labels of node-1. The DaemonSet controller deletes logs-1.'),
+    expect.stringContaining('The StatefulSet controller deletes db-1'),
+    'kubectl deletes StatefulSet db. The garbage collector deletes db-0.',
   ])
 })
 
@@ -194,7 +192,7 @@ it('says that a Pending pod may not preempt', async () => {
   const manifest = `${PRIORITY_CLASS}preemptionPolicy: Never\n---\n${createPod('api', 1, { priorityClassName: 'high' })}`
   const { captions } = await playLab({ ...LABS.preemption, files: { 'api.yaml': manifest } })
 
-  expect(captions.at(-2)).toContain('It has priority 1,000.')
+  expect(captions.at(-2)).toContain('api has priority 1,000.')
   expect(captions.at(-1)).toContain('preemptionPolicy: Never rules out preemption')
 })
 
@@ -237,19 +235,11 @@ it('has no controls', () => {
 })
 
 it.each([
-  [
-    { commands: ['kubectl get pods'] },
-    /^commands\[0\]: "kubectl get pods" isn't supported.*taint, cordon, uncordon, drain/,
-  ],
-  [{ commands: ['kubectl rollout status deploy/web'] }, /isn't supported.*set image, rollout restart, rollout undo/],
-  [{ commands: ['kubectl delete node node-1'] }, /^commands\[0\]: .* isn't supported/],
-  [{ commands: ['kubectl create secret generic db --from-literal=a=hunter2'] }, /a=\*\*\*" isn't supported/],
+  [{ commands: ['kubectl delete pod web-1'] }, /^commands\[0\]: .*not found.*start the \w+ with "! "$/],
+  [{ commands: ['kubectl cordon node-1', '! kubectl get pods'] }, /^commands\[1\]: .*succeeds/],
+  [{ commands: ['sleep soon'] }, /^commands\[0\]: .*sleep/],
   [{ commands: Array.from({ length: 7 }).fill('kubectl cordon node-1') }, /^commands: expected 0 to 6 items/],
   [{ commands: ['kubectl apply -f bee.yaml'] }, /Add it to files$/],
-  [
-    { commands: ['kubectl apply -f -\n{ apiVersion: v1, kind: Node, metadata: { name: a } }'] },
-    /needs status.allocatable/,
-  ],
   [{ files: { 'bee.yaml': createPod('bee', 1) } }, /^files: only commands read these files/],
   [{ pod: [createPod('a', 1), createPod('b', 1)] }, /only one workload.*:commands="\['kubectl apply -f next.yaml'\]"/],
 ])('refuses %j', async (input, message) => {

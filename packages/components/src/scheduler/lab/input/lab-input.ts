@@ -4,7 +4,6 @@ import type { InputValue } from '#scenes/input'
 import type { InputDocument } from '../../input/document-input.ts'
 import type { InputWarn } from '../../input/input-warn.ts'
 import type { Located } from '../../input/running-pods-input.ts'
-import type { LabCommand } from './read-command.ts'
 import { createInputError, isObject, readFields, readList, readString, removeIndent } from '#scenes/input'
 import { readDefaultNodes } from '#snippets'
 import { readShortPod, readShortRunningPod } from '../../input/cluster-input.ts'
@@ -13,7 +12,6 @@ import { getField } from '../../input/field-input.ts'
 import { isFinishedPod, WORKLOAD_KINDS } from '../../input/scheduling-fields.ts'
 import { FIELD_NAMES, readNodeList, withDefault } from '../../input/scheduling-input.ts'
 import { MAX_DEPTH, parseYaml } from '../../input/strip-scheduler-prop.ts'
-import { readCommand } from './read-command.ts'
 
 export interface LabObject extends Located<KubernetesObject> {
   isShortForm: boolean
@@ -25,7 +23,7 @@ export interface LabInput {
   existing: LabObject[]
   /** The pods and workloads in `pod`, which the first step creates. */
   first: LabObject[]
-  commands: LabCommand[]
+  commands: string[]
   files: Record<string, string>
   warnings: Parameters<InputWarn>[]
 }
@@ -82,7 +80,7 @@ export function readLabInput(input: unknown): LabInput {
     nodes,
     existing: existing.filter(item => !first.some(other => isSameObject(item, other))).sort(compareKinds),
     first,
-    commands: readList(fields.commands, 0, MAX_COMMANDS).map(readCommand),
+    commands: readList(fields.commands, 0, MAX_COMMANDS).map(command => readString(command)),
     files: readFiles(fields.files),
     warnings,
   }

@@ -10,10 +10,11 @@ function listPods(pods: readonly LabPod[]): string {
 }
 
 function describeNode(chart: LabChart, node: LabChart['nodes'][number], t: LabContext['t']): string {
-  const { name, lids, labels, note } = node
+  const { name, outages, lids, labels, note } = node
   const running = listOccupants(chart, node).filter(({ departure }) => !departure)
   const departed = listOccupants(chart, node).filter(({ departure }) => departure)
   const facts = [
+    ...outages.map(outage => t('outage', { outage })),
     ...lids.map(({ taint, effect }) => (taint ? `taint ${taint}:${effect}` : t('alt.cordoned'))),
     ...labels.map(({ text, isRemoved }) => (isRemoved ? t('removed', { name: `label ${text}` }) : `label ${text}`)),
     t('alt.pods', { count: running.length, pods: listPods(running) }),
@@ -33,5 +34,5 @@ export function describeChart(chart: LabChart, translate: Translate): string {
     t('alt.item', { name: listPods(pods), facts: [t('pending'), ...texts.slice(0, 1)].join(', ') }),
   )
 
-  return [chart.command, [...nodes, ...pending].join(' ')].filter(Boolean).join('\n')
+  return [chart.command, ...(chart.output?.lines ?? []), [...nodes, ...pending].join(' ')].filter(Boolean).join('\n')
 }

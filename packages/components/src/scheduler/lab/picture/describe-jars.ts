@@ -2,9 +2,9 @@
 import type { Jar, JarLid, JarPod, JarVerdict } from '#scenes/jars'
 import type { LabPod } from './describe-pods.ts'
 import type { LabChart, LabContext } from './lab-context.ts'
+import { dropHash } from '#scenes/frames'
 import { formatAmount } from '../../picture/text.ts'
 import { describeVerdicts } from '../../picture/verdicts.ts'
-import { dropHash } from '../../script/label-pods.ts'
 import { NODE_UNSCHEDULABLE } from '../../script/scheduler-filters.ts'
 import { findDecidingAdvantage, RESOURCES_FIT, TAINT_TOLERATION } from '../../script/scheduler-plugins.ts'
 import { listWordings } from './lab-context.ts'
@@ -20,13 +20,13 @@ const LID_VERDICTS: Readonly<Record<string, string>> = {
 
 /**
  * A StatefulSet's pod that returns to its node takes the place of its outline. In a command's last step, a terminating pod
- * is an outline too, unless its block or its node's verdict counts it.
+ * is an outline too, unless its block or its node's verdict counts it, or its node is down.
  */
-export function listOccupants({ pods, isOutcome, resource, decision }: LabChart, { name }: LabNode): LabPod[] {
+export function listOccupants({ pods, isOutcome, resource, decision }: LabChart, { name, outages }: LabNode): LabPod[] {
   const onNode = pods.filter(({ node }) => node === name)
   const isRejected = decision?.nodes.some(node => node.name === name && node.rejection)
   const isWeighed = decision && findDecidingAdvantage(decision)?.plugin === RESOURCES_FIT
-  const isSettled = isOutcome && !resource && !isRejected && !isWeighed
+  const isSettled = isOutcome && !resource && !isRejected && !isWeighed && outages.length === 0
 
   return onNode
     .filter(pod => !pod.departure || onNode.findLast(other => other.name === pod.name) === pod)
@@ -45,17 +45,22 @@ function listTaintTexts(t: LabContext['t'], taint: string, effect?: string): str
 }
 
 /** The taint that decides comes first, and the last lid counts those that have no room. */
-function describeLids({ canvas, t }: LabContext, { decision }: LabChart, { name, lids }: LabNode): JarLid[] {
+function describeLids({ canvas, t }: LabContext, { decision }: LabChart, { name, lids, outages }: LabNode): JarLid[] {
+  const states = outages.map(outage => t('outage', { outage }))
+  const outageLids = states.length > 0 ? [{ texts: [states.join(', '), states.at(-1)!] }] : []
+  const room = MAX_LIDS - outageLids.length
+
   const deciding = decision?.nodes.find(node => node.name === name)?.taint
   const isDeciding = ({ taint }: LabNode['lids'][number]) =>
     !taint || taint.split('=')[0] === deciding?.name.split('/').at(-1)
-  const ranked = lids.length > MAX_LIDS ? lids.toSorted((a, b) => Number(isDeciding(b)) - Number(isDeciding(a))) : lids
+  const ranked = lids.length > room ? lids.toSorted((a, b) => Number(isDeciding(b)) - Number(isDeciding(a))) : lids
 
-  return ranked.slice(0, MAX_LIDS).map(({ taint, effect }, index) => {
+  const shown = ranked.slice(0, room).map(({ taint, effect }, index) => {
     const texts = taint ? listTaintTexts(t, taint, effect) : [canvas.t('cordoned')]
-    const more = index === MAX_LIDS - 1 && lids.length > MAX_LIDS ? ` +${lids.length - MAX_LIDS}` : ''
+    const more = index === room - 1 && lids.length > room ? ` +${lids.length - room}` : ''
     return { texts: texts.map(text => text + more), isOpen: effect === 'PreferNoSchedule' }
   })
+  return [...outageLids, ...shown]
 }
 
 /** An obstacle is the command's result, so it replaces the scheduler's verdict. */

@@ -1,10 +1,9 @@
 /** Converts a lab's pods to those of the jars and the tray. */
 import type { JarPod } from '#scenes/jars'
 import type { LabChart, LabContext } from './lab-context.ts'
-import { shortenNames } from '#scenes/frames'
+import { dropHash, shortenNames } from '#scenes/frames'
 import { assignPodColours, NEUTRAL_POD_COLOUR } from '#scenes/jars'
 import { formatAmount } from '../../picture/text.ts'
-import { dropHash } from '../../script/label-pods.ts'
 
 export type LabPod = LabChart['pods'][number]
 
@@ -16,7 +15,7 @@ const STATES = { pending: 'trial', bound: 'bound', terminating: 'leaving', gone:
 const NAME_LENGTHS = { hexagon: [16], block: [16, 12, 9, 7] }
 /** Among this many jars, a hexagon has room for only the start of a long name. */
 const NARROW = { minNodes: 4, stemLength: 6 }
-const EVICTIONS: readonly LabPod['departure'][] = ['drained', 'tainted', 'expired']
+const EVICTIONS: readonly LabPod['departure'][] = ['drained', 'tainted']
 const RE_ORDINAL = /(?:-\d+|…\w+)$/
 
 export function isSubject({ name, departure }: LabPod, { decision }: LabChart): boolean {

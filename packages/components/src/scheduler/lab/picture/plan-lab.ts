@@ -8,7 +8,7 @@ import { createBox, LINE_HEIGHT } from '#scenes/charts'
 import { layOutJars } from '#scenes/jars'
 import { VIEW_SIZE } from '#scenes/size'
 import { CANVAS_MARGIN } from '../../picture/theme.ts'
-import { COMMAND_LINE_HEIGHT, wrapCommand } from './command-line.ts'
+import { COMMAND_LINE_HEIGHT, countCommandLines } from './command-line.ts'
 import { describeJars, listOccupants } from './describe-jars.ts'
 import { createPodDescriber } from './describe-pods.ts'
 import { layOutTray, listPending, STRIP_HEIGHT } from './pending-tray.ts'
@@ -63,11 +63,11 @@ function planJars(context: LabContext, area: Box, describePods: DescribePods): P
 
 export function planLab(context: LabContext): LabPlan {
   const { canvas, charts } = context
-  // Nodes are only added, so the last step has them all.
+  // A deleted node keeps its jar, so the last step has them all.
   const { nodes, ignored, hiddenNodeCount } = charts.at(-1)!
   const describePods = createPodDescriber(context)
 
-  const commandLines = Math.max(...charts.map(({ command }) => wrapCommand(canvas, command).length))
+  const commandLines = Math.max(...charts.map(chart => countCommandLines(canvas, chart)))
   const top = commandLines * COMMAND_LINE_HEIGHT + GAP
   const right = canvas.width - CANVAS_MARGIN
   const below = createBox(CANVAS_MARGIN, top, right - CANVAS_MARGIN, VIEW_SIZE.height - CANVAS_MARGIN - top)

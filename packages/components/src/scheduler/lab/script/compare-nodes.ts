@@ -1,6 +1,7 @@
 /** Finds what a command has changed about the nodes. */
 import type { Node } from '#cluster/objects'
 import type { LabLid } from '#scenes/frames'
+import type { RecordedChange } from './record-lab.ts'
 import { stripPrefix } from '../../script/scheduler-filters.ts'
 
 export interface NodeChange {
@@ -8,7 +9,6 @@ export interface NodeChange {
   kind: 'joined' | 'cordoned' | 'uncordoned' | 'tainted' | 'untainted' | 'labelled' | 'unlabelled'
   /** The taint or the label. */
   text?: string
-  effect?: string
 }
 
 /** The node controller adds this one to a cordoned node. */
@@ -16,6 +16,12 @@ const CORDON_TAINT = 'node.kubernetes.io/unschedulable'
 
 export function findNode(nodes: readonly Node[], name?: string): Node | undefined {
   return nodes.find(({ metadata }) => metadata.name === name)
+}
+
+/** In the order in which they are drawn, including those that a change deletes. */
+export function listNodeNames(changes: readonly RecordedChange[]): string[] {
+  const nodes = changes.flatMap(({ before, after }) => [...before.nodes, ...after.nodes])
+  return [...new Set(nodes.map(({ metadata }) => metadata.name!))]
 }
 
 export function listLids({ spec }: Node): LabLid[] {
@@ -44,11 +50,11 @@ function compareNode(before: Node | undefined, after: Node): NodeChange[] {
   const node = after.metadata.name!
   if (!before) return [{ node, kind: 'joined' }]
 
-  const added = listMissingLids(after, before).map(({ taint, effect }): NodeChange => {
-    return { node, kind: taint ? 'tainted' : 'cordoned', text: taint, effect }
+  const added = listMissingLids(after, before).map(({ taint }): NodeChange => {
+    return { node, kind: taint ? 'tainted' : 'cordoned', text: taint }
   })
-  const removed = listMissingLids(before, after).map(({ taint, effect }): NodeChange => {
-    return { node, kind: taint ? 'untainted' : 'uncordoned', text: taint, effect }
+  const removed = listMissingLids(before, after).map(({ taint }): NodeChange => {
+    return { node, kind: taint ? 'untainted' : 'uncordoned', text: taint }
   })
   const labels = listChangedLabels(before, after).map((key): NodeChange => {
     const value = after.metadata.labels?.[key]

@@ -1,6 +1,7 @@
 /** Chooses what all steps of a lab show of the nodes, and describes them for one step. */
 import type { Node, Pod } from '#cluster/objects'
-import type { LabNode, NodeResource } from '#scenes/frames'
+import type { ClusterState } from '#live/records'
+import type { LabLid, LabNode, NodeResource } from '#scenes/frames'
 import type { Obstacle } from './find-obstacles.ts'
 import type { LabDecision, LabPlan, PlannedChange } from './plan-steps.ts'
 import { parseQuantity } from '#cluster/quantity'
@@ -12,9 +13,8 @@ import { convertAmount } from '../../script/describe-resources.ts'
 import { stripPrefix } from '../../script/scheduler-filters.ts'
 import { findDecidingAdvantage, getChosenNode, RESOURCES_FIT } from '../../script/scheduler-plugins.ts'
 import { MAX_DRAWN_NODES, selectNodes } from '../../script/select-nodes.ts'
-import { compareNodes, findNode, formatLabel, listChangedLabels, listLids } from './compare-nodes.ts'
-import { findPod } from './list-pod-changes.ts'
-import { createPhrase, describePods } from './phrases.ts'
+import { compareNodes, findNode, formatLabel, listChangedLabels, listLids, listNodeNames } from './compare-nodes.ts'
+import { describePods, findPod } from './lab-pods.ts'
 
 export interface NodeView {
   /** The names of the drawn nodes. */
@@ -37,14 +37,19 @@ const KUBELET_SHORTAGES = {
   OutOfcpu: { resource: 'cpu', unit: 'cpu', convert: (amount: number) => amount / MILLICORES },
   OutOfmemory: { resource: 'memory', unit: 'MiB', convert: (amount: number) => Math.round(amount / 2 ** 20) },
 }
+const READINESS_TAINTS: readonly LabLid['taint'][] = ['unreachable', 'not-ready']
 const OPENINGS = ['joined', 'uncordoned', 'untainted']
+
+function listChangedNodes({ record, before, after }: PlannedChange): string[] {
+  const switched = record.facts.filter(({ type }) => type === 'switched' || type === 'node-deleted').map(({ id }) => id)
+  const edited = compareNodes(before.nodes, after.nodes).map(({ node }) => node)
+  return [...new Set([...edited, ...switched.filter(id => findNode(before.nodes, id))])]
+}
 
 /** Those that a command changes come first, then the winners of the printed steps, and then those that a single decision would draw. */
 function selectDrawnNodes({ changes }: LabPlan): string[] {
-  const all = changes.at(-1)!.after.nodes.map(({ metadata }) => metadata.name!)
-  const changed = changes
-    .map(({ before, after }) => [...new Set(compareNodes(before.nodes, after.nodes).map(({ node }) => node))])
-    .filter(({ length }) => length < MAX_DRAWN_NODES)
+  const all = listNodeNames(changes)
+  const changed = changes.map(listChangedNodes).filter(({ length }) => length < MAX_DRAWN_NODES)
   const charts = changes.flatMap(({ decisions }) => decisions.map(({ chart }) => chart))
   const winners = changes.flatMap(({ decisions }) => decisions.findLast(({ hasStep }) => hasStep)?.chart.chosen ?? [])
   const ranked = [
@@ -59,7 +64,9 @@ function selectDrawnNodes({ changes }: LabPlan): string[] {
 }
 
 function listLabelKeys({ before, after, decisions }: PlannedChange): string[] {
-  const changed = before.nodes.flatMap(node => listChangedLabels(node, findNode(after.nodes, node.metadata.name)!))
+  const changed = before.nodes.flatMap(node =>
+    listChangedLabels(node, findNode(after.nodes, node.metadata.name) ?? node),
+  )
   const read = decisions.flatMap(({ attempt: { subject, nodes }, chart }) => {
     const comparisons = [compareRequiredLabels(subject.pod, nodes), comparePreferredLabels(subject.pod, nodes)]
     const names = comparisons.flatMap(comparison => comparison?.nodes[0]?.labels.map(({ name }) => name) ?? [])
@@ -138,25 +145,34 @@ function listLabels(versions: readonly Node[], { labelKeys }: NodeView): LabNode
 /** The picture of a node doesn't show what it has lost, so a note does. */
 function findNote(name: string, { before, after }: PlannedChange, obstacles: readonly Obstacle[]): LabNode['note'] {
   const obstacle = obstacles.find(({ node }) => node === name)
-  if (obstacle) return { text: createPhrase(`node.${obstacle.kind}`, obstacle.params), isObstacle: true }
+  if (obstacle) return { text: { key: `node.${obstacle.kind}`, params: obstacle.params }, isObstacle: true }
 
   const refused = after.finished.find(
     pod => pod.nodeName === name && pod.pod.status?.reason && !findPod(before.finished, pod),
   )
   const params = refused && { ...describePods([refused]), reason: refused.pod.status!.reason! }
-  if (params) return { text: createPhrase('node.stuck', params), isObstacle: true }
+  if (params) return { text: { key: 'node.stuck', params }, isObstacle: true }
 
   const change = compareNodes(before.nodes, after.nodes).find(
     ({ node, kind }) => node === name && OPENINGS.includes(kind),
   )
-  return change && { text: createPhrase(`node.${change.kind}`), isObstacle: false }
+  return change && { text: { key: `node.${change.kind}` }, isObstacle: false }
 }
 
-/** Describes the drawn nodes after the last of `changes`. */
+function listOutages(name: string, { nodes, switches }: ClusterState): LabNode['outages'] {
+  const power = switches[name]
+  if (!nodes[name]) return ['deleted']
+
+  const outages = power === 'off' || power === 'cut' ? [power] : []
+  return nodes[name].isReady ? outages : [...outages, 'notready']
+}
+
+/** Describes the drawn nodes after the last of `changes`. Whether they are up is as in `state`. */
 export function describeNodes(
   changes: readonly PlannedChange[],
   obstacles: readonly Obstacle[],
   view: NodeView,
+  state: ClusterState,
 ): LabNode[] {
   const change = changes.at(-1)!
   const states = [...changes.map(({ before }) => before), change.after]
@@ -167,11 +183,16 @@ export function describeNodes(
     const node = versions.at(-1)
     if (!node) return []
 
+    const outages = listOutages(name, state)
+    // The node controller taints a lost node only once it has noticed.
+    const lids = listLids(node).filter(({ taint }) => outages.includes('notready') || !READINESS_TAINTS.includes(taint))
+
     return {
       name,
       label: shortNames[index]!,
       allocatable: getAllocatable(node, view),
-      lids: listLids(node),
+      outages,
+      lids,
       labels: listLabels(versions, view),
       note: findNote(name, change, obstacles),
     }

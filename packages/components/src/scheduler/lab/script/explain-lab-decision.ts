@@ -2,11 +2,11 @@
 import type { CandidateNode, Phrase, SchedulingChart } from '#scenes/frames'
 import type { DecisionChart } from '../../script/describe-decision.ts'
 import type { NodeChange } from './compare-nodes.ts'
-import type { Caption } from './phrases.ts'
+import type { PodChanges } from './list-pod-changes.ts'
 import type { LabDecision } from './plan-steps.ts'
+import { dropHash } from '#scenes/frames'
 import { explainRejections } from '../../script/explain-rejections.ts'
 import { describeWin } from '../../script/explain-win.ts'
-import { dropHash } from '../../script/label-pods.ts'
 import { FILTER_ORDER, findRejectionCause, getUncutName, NODE_UNSCHEDULABLE } from '../../script/scheduler-filters.ts'
 import {
   getChosenNode,
@@ -16,9 +16,12 @@ import {
   TAINT_TOLERATION,
 } from '../../script/scheduler-plugins.ts'
 import { compareNodes } from './compare-nodes.ts'
-import { findPod } from './list-pod-changes.ts'
-import { findController, sortByName } from './name-pods.ts'
-import { createPhrase, describePods } from './phrases.ts'
+import { describePods, findController, findPod, sortByName } from './lab-pods.ts'
+
+interface Caption {
+  caption: string
+  params: NonNullable<Phrase['params']>
+}
 
 const MAX_REASONS = 2
 /** A Pending pod has no winner to explain, which leaves room for one more. */
@@ -42,7 +45,7 @@ const NOTES_BY_CAUSE: Readonly<Record<string, string>> = {
 }
 
 /** Returns what a pod requires of a node's labels, such as `disk=ssd`, if that is a single requirement. */
-export function findOnlyLabelRule({ labelRules = [] }: SchedulingChart['pod']): string | undefined {
+function findOnlyLabelRule({ labelRules = [] }: SchedulingChart['pod']): string | undefined {
   const requirements = labelRules.filter(({ source }) => source !== 'preferred').flatMap(({ terms }) => terms.flat())
   return requirements.length === 1 ? requirements[0]!.replace(': ', '=') : undefined
 }
@@ -64,7 +67,7 @@ function explainPending(decision: LabDecision): Caption {
   const lacksLabel =
     label && !findPinnedNode(decision) && chart.nodes.every(({ rejection }) => rejection?.plugin === NODE_AFFINITY)
   const reasons = lacksLabel
-    ? createPhrase('outcome.no-label', { label })
+    ? { key: 'outcome.no-label', params: { label } }
     : explainRejections(chart, MAX_PENDING_REASONS).reasons
   const pods = describePods(sortByName([decision.attempt.subject, ...decision.alike]))
 
@@ -104,7 +107,7 @@ function findRetryCause({ attempt, chart }: LabDecision, previous: LabDecision):
   const chosen = getChosenNode(chart)
   const node = getUncutName(chosen)
   const earlier = previous.chart.nodes.find(({ name }) => name === chosen.name)
-  if (!earlier) return createPhrase('retry.joined', { node })
+  if (!earlier) return { key: 'retry.joined', params: { node } }
 
   const cause = findRejectionCause(previous.chart, earlier)
   const remedies = REMEDIES[cause?.lacksDomain ? NODE_AFFINITY : (cause?.plugin ?? '')]
@@ -112,13 +115,13 @@ function findRetryCause({ attempt, chart }: LabDecision, previous: LabDecision):
     const change = compareNodes(previous.attempt.nodes, attempt.nodes).find(
       ({ node: name, kind }) => name === chosen.name && remedies.includes(kind),
     )
-    return change && createPhrase(`retry.${change.kind}`, { node, text: change.text ?? '' })
+    return change && { key: `retry.${change.kind}`, params: { node, text: change.text ?? '' } }
   }
 
-  if (cause?.rule?.kind === 'podAffinity') return createPhrase('retry.near', { node, selector: cause.rule.selector })
+  if (cause?.rule?.kind === 'podAffinity') return { key: 'retry.near', params: { node, selector: cause.rule.selector } }
 
   const left = previous.attempt.pods.filter(pod => pod.nodeName === chosen.name && !findPod(attempt.pods, pod))
-  return left.length > 0 ? createPhrase('retry.left', { ...describePods(left), node }) : undefined
+  return left.length > 0 ? { key: 'retry.left', params: { ...describePods(left), node } } : undefined
 }
 
 function explainScores(chart: DecisionChart): Caption {
@@ -177,7 +180,7 @@ export function recallMainDecision(earlier: readonly LabDecision[], last: LabDec
     .map(decision => explainLabDecision(decision))
   const isPending = !last.attempt.decision.schedulable
   const main = bindings.findLast(isPreemption) ?? bindings.findLast(({ caption }) => isPending && caption === 'retried')
-  return main && createPhrase(`earlier.${main.caption}`, main.params)
+  return main && { key: `earlier.${main.caption}`, params: main.params }
 }
 
 /** `replaced` is the name of the pod that this one replaces. */
@@ -188,17 +191,48 @@ export function explainLabDecision(decision: LabDecision, replaced?: string): Ca
 
   const explainFailure = victims.length > 0 ? explainPreemption : explainPending
   const explanation = result.schedulable ? explainBinding(decision) : explainFailure(decision)
-  const origin = old && createPhrase(old === pod ? 'recreated' : 'replacement', { pod, replaced: old })
+  const origin = old && { key: old === pod ? 'recreated' : 'replacement', params: { pod, replaced: old } }
 
   return { ...explanation, params: { ...explanation.params, pod, subject: origin || pod } }
 }
 
 /** A few words for the winner, if it is the only node that fits and the pod has no rule that explains that. */
 export function explainOnlyFit({ caption, params }: Caption): Phrase | undefined {
-  if (caption === 'preempted' || caption === 'daemon') return createPhrase(`note.${caption}`, params)
+  if (caption === 'preempted' || caption === 'daemon') return { key: `note.${caption}`, params }
   if (caption !== 'retried' || params.outcome !== 'only') return undefined
 
   const cause = params.cause as Phrase
   const key = NOTES_BY_CAUSE[cause.key]
-  return key ? createPhrase(key, cause.params) : undefined
+  return key ? { key: key, params: cause.params } : undefined
+}
+
+/** The decision without its reasons, which are above the jars. */
+export function summarizeDecision({ attempt, alike, chart }: LabDecision): Phrase {
+  const chosen = chart.nodes.find(({ name }) => name === chart.chosen)
+  const params = describePods([attempt.subject, ...alike])
+  if (!chosen) return { key: 'scene.say.unschedulable-short', params }
+
+  return { key: 'outcome.placed', params: { ...params, node: getUncutName(chosen) } }
+}
+
+/** The field of the new pods that the author most likely wants to teach. */
+export function explainMainField(
+  decisions: readonly LabDecision[],
+  { created, replaced }: PodChanges,
+): Phrase | undefined {
+  const [first] = created
+  const pod = decisions.find(({ attempt }) => attempt.subject.uid === first?.uid)?.chart.pod
+  const owners = new Set(created.map(({ uid, pod }) => findController(pod)?.uid ?? uid))
+  if (!first || !pod || owners.size > 1 || replaced.has(first.uid)) return undefined
+
+  const written = {
+    labels: findOnlyLabelRule(pod),
+    tolerations: pod.tolerations?.length === 1 ? pod.tolerations[0]!.replace(' Exists', '') : undefined,
+    priority: pod.priority,
+  }
+  // A DaemonSet's pods get rules that the author didn't write.
+  const fields = { ...(findController(first.pod)?.kind !== 'DaemonSet' && written), requests: pod.requests }
+
+  const [field, value] = Object.entries(fields).find(([, text]) => text && text !== 'Exists') ?? []
+  return field ? { key: 'field', params: { ...describePods(created), field, value: value! } } : undefined
 }

@@ -1,11 +1,11 @@
 /** Finds what keeps a drain or a rollout from going on, in the status of a budget or a container. */
 import type { Phrase } from '#scenes/frames'
+import type { ObservedPod } from './lab-pods.ts'
 import type { GetVersion } from './number-versions.ts'
-import type { ObservedPod } from './observe-scheduler.ts'
 import type { LabState } from './record-lab.ts'
 import { compileLabelSelector, matchesSelector } from '#cluster/scheduler'
 import { findNode } from './compare-nodes.ts'
-import { describePods } from './phrases.ts'
+import { describePods } from './lab-pods.ts'
 
 /** A node has at most one. */
 export interface Obstacle {

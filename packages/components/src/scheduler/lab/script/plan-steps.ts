@@ -1,18 +1,20 @@
 /** Chooses which of the scheduler's cycles get a step. */
 import type { Warn } from '#scenes/input'
 import type { DecisionChart } from '../../script/describe-decision.ts'
+import type { LabAttempt } from './describe-cycle.ts'
 import type { Obstacle } from './find-obstacles.ts'
-import type { GetVersion, Rollout } from './number-versions.ts'
-import type { LabAttempt, ObservedPod } from './observe-scheduler.ts'
+import type { ObservedPod } from './lab-pods.ts'
+import type { GetVersion } from './number-versions.ts'
 import type { RecordedChange, RecordedLab } from './record-lab.ts'
+import { listRefusedEvictions } from '#live/record'
 import { MAX_LAB_STEPS } from '#scenes/slide'
 import { STEP_LIMIT_NOTICE } from '../../input/scheduler-notices.ts'
 import { describeRecord } from '../../script/describe-decision.ts'
 import { findRejectionCause } from '../../script/scheduler-filters.ts'
-import { findNode } from './compare-nodes.ts'
+import { findNode, listNodeNames } from './compare-nodes.ts'
 import { listHeldPods, listObstacles } from './find-obstacles.ts'
-import { findController } from './name-pods.ts'
-import { findRollout, numberVersions } from './number-versions.ts'
+import { findController } from './lab-pods.ts'
+import { numberVersions } from './number-versions.ts'
 
 export interface LabDecision {
   attempt: LabAttempt
@@ -28,7 +30,8 @@ export interface PlannedChange extends RecordedChange {
   decisions: LabDecision[]
   /** Those that remain after it. */
   obstacles: Obstacle[]
-  rollout?: Rollout
+  /** The pods whose eviction a disruption budget has refused, by the names that the API server has. */
+  refused: string[]
 }
 
 export interface LabPlan {
@@ -38,9 +41,9 @@ export interface LabPlan {
 }
 
 /** `drawnNodes` is undefined until they are chosen. */
-export function describeAttempt(attempt: LabAttempt, { after }: RecordedChange, drawnNodes?: string[]): DecisionChart {
+export function describeAttempt(attempt: LabAttempt, change: RecordedChange, drawnNodes?: string[]): DecisionChart {
   const { subject } = attempt
-  const nodes = after.nodes.flatMap(({ metadata }) => findNode(attempt.nodes, metadata.name) ?? [])
+  const nodes = listNodeNames([change]).flatMap(name => findNode(attempt.nodes, name) ?? [])
 
   return describeRecord({ ...attempt, name: subject.name, pod: subject.pod, nodes, drawnNodes, evictedPods: [] }, true)
 }
@@ -117,10 +120,14 @@ export function planSteps(lab: RecordedLab, warn: Warn): LabPlan {
   const getVersion = numberVersions(lab)
   let held: ObservedPod[] = []
 
-  const [setup, ...changes] = [lab.setup, ...lab.changes].map(change => {
-    held = listHeldPods(change.after, [...held.map(({ pod }) => pod.metadata.name!), ...(change.refused ?? [])])
+  // A command such as `kubectl rollout status` only waits, but the scheduler may go on meanwhile.
+  const shown = lab.changes.filter(({ record }) => !record.shown.isIdle || record.facts.length > 0)
+
+  const [setup, ...changes] = [lab.setup, ...shown].map(change => {
+    const refused = listRefusedEvictions(change.record.requests)
+    held = listHeldPods(change.after, [...held.map(({ pod }) => pod.metadata.name!), ...refused])
     const obstacles = listObstacles(change.after, held, getVersion)
-    return { ...change, decisions: listDecisions(change, latest), obstacles, rollout: findRollout(change, getVersion) }
+    return { ...change, decisions: listDecisions(change, latest), obstacles, refused }
   })
 
   limitSteps(changes, warn)

@@ -1,15 +1,14 @@
 /** Follows each pod through a lab's steps. A step changes only the pods that it is about. */
 import type { LabPod, SchedulingChart } from '#scenes/frames'
 import type { NodeView } from './describe-nodes.ts'
+import type { ObservedPod } from './lab-pods.ts'
 import type { Departure } from './list-pod-changes.ts'
 import type { GetVersion } from './number-versions.ts'
-import type { ObservedPod } from './observe-scheduler.ts'
 import type { LabDecision } from './plan-steps.ts'
 import { getPodAmount } from './describe-nodes.ts'
 import { explainLabDecision, selectLastRejection } from './explain-lab-decision.ts'
-import { EVICTIONS, findPod } from './list-pod-changes.ts'
-import { isGated } from './name-pods.ts'
-import { createPhrase } from './phrases.ts'
+import { findPod, isGated } from './lab-pods.ts'
+import { EVICTIONS } from './list-pod-changes.ts'
 
 export interface PodList {
   view: NodeView
@@ -21,8 +20,8 @@ export interface PodList {
 
 /** Why the scheduler doesn't look at a pod. */
 function explainUnscheduled({ pod, nodeName }: ObservedPod): LabPod['note'] {
-  if (isGated(pod)) return createPhrase('note.gated')
-  return nodeName || pod.spec.schedulerName === 'default-scheduler' ? undefined : createPhrase('note.other-scheduler')
+  if (isGated(pod)) return { key: 'note.gated' }
+  return nodeName || pod.spec.schedulerName === 'default-scheduler' ? undefined : { key: 'note.other-scheduler' }
 }
 
 export function updatePod(list: PodList, observed: ObservedPod, changes: Partial<LabPod> = {}): void {
@@ -65,7 +64,7 @@ export function forgetDeletedPods({ pods }: PodList): void {
 
 export function explainFailure({ rejections }: PodList, decision: LabDecision): Pick<LabPod, 'note' | 'rejection'> {
   if (decision.attempt.victims.length > 0)
-    return { note: createPhrase('note.preempts', explainLabDecision(decision).params), rejection: undefined }
+    return { note: { key: 'note.preempts', params: explainLabDecision(decision).params }, rejection: undefined }
 
   // Replicas share one, which keeps the frames small.
   const rejection = selectLastRejection(decision)

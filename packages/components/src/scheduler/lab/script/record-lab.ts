@@ -1,28 +1,27 @@
-/** Runs a lab on an ordinary simulated cluster, and records what each command changes. */
-import type { KubernetesObject, Node, Pod, PodDisruptionBudget } from '#cluster/objects'
-import type { Simulation } from '#cluster/simulation'
-import type { CommandResult, CommandRunner } from '../../../commands/command-runner.ts'
+/** Runs a lab on the recorder, and adds the whole objects that its picture reads. */
+import type { Node, Pod, PodDisruptionBudget } from '#cluster/objects'
+import type { Recorder } from '#live/record'
+import type { CachedPod, ClusterState, CommandRecord, PodNames, ScriptCommand } from '#live/records'
 import type { InputWarn } from '../../input/input-warn.ts'
 import type { LabInput, LabObject } from '../input/lab-input.ts'
-import type { LabCommand } from '../input/read-command.ts'
-import type { Observation, ObservedPod, SchedulerObserver } from './observe-scheduler.ts'
-import { list, operate, pass } from '#cluster/simulation'
-import { SceneInputError } from '#scenes/input'
-import { createCommandRunner, listRefusedEvictions } from '../../../commands/command-runner.ts'
-import { checkResult } from '../../../commands/describe-command.ts'
-import { isFinishedPod, MAX_RUNNING_PODS } from '../../input/scheduling-fields.ts'
+import type { LabAttempt } from './describe-cycle.ts'
+import type { ObservedPod } from './lab-pods.ts'
+import { list } from '#cluster/simulation'
 import {
-  blameRefusal,
-  createDependencies,
-  tolerateNoExecuteTaints,
-  withPriorityClass,
-} from '../../script/build-cluster.ts'
-import { SUPPORTED_COMMANDS } from '../input/read-command.ts'
-import { findNode } from './compare-nodes.ts'
-import { findEvictionDelay } from './list-pod-changes.ts'
-import { expandNames } from './name-pods.ts'
-import { observeScheduler } from './observe-scheduler.ts'
-import { startNewKubelets, startNodes } from './start-nodes.ts'
+  addManifest,
+  applyUnseen,
+  createRecorder,
+  endSetup,
+  listUnmodelled,
+  readListedCommand,
+  recordCommand,
+  runUnseen,
+} from '#live/record'
+import { CommandError } from '#live/records'
+import { SceneInputError } from '#scenes/input'
+import { isFinishedPod, MAX_RUNNING_PODS } from '../../input/scheduling-fields.ts'
+import { toAttempt } from './describe-cycle.ts'
+import { prepareManifest, startNodes } from './start-lab.ts'
 
 export interface LabState {
   nodes: Node[]
@@ -34,10 +33,11 @@ export interface LabState {
 }
 
 /** A command, or the creation of `pod` or `pods`, with all its effects. */
-export interface RecordedChange extends Observation {
-  command?: LabCommand
-  /** The pods whose eviction a disruption budget has refused, by the names that the API server has. */
-  refused?: string[]
+export interface RecordedChange {
+  record: CommandRecord
+  /** The command as it is shown. Missing for `pod` and `pods`. */
+  line?: string
+  attempts: LabAttempt[]
   before: LabState
   after: LabState
 }
@@ -47,155 +47,63 @@ export interface RecordedLab {
   setup: RecordedChange
   /** The first one creates `pod`, and is empty without that prop. Then there is one for each command. */
   changes: RecordedChange[]
+  names: PodNames
+  /** After the last command. */
+  state: ClusterState
   warnings: Parameters<InputWarn>[]
 }
 
-interface CoreEvent extends KubernetesObject {
-  reason?: string
-  message?: string
-  involvedObject: { kind?: string; uid?: string }
-}
-
-interface Recorder {
-  cluster: Simulation
-  observer: SchedulerObserver
-  runCommand: CommandRunner
+interface LabRun {
+  /** Where the input has each command. */
+  paths: Map<CommandRecord, string>
+  recorder: Recorder
   warn: InputWarn
-  /** The UIDs of those that have had their warning. */
-  refusedWorkloads: Set<string | undefined>
+  /** After the latest change. */
+  state: LabState
 }
 
-/** Longer than the scheduler's longest backoff. */
-const QUIET_SECONDS = 12
-/** A rollout pauses for a new pod's readiness probe and `minReadySeconds`. */
-const ROLLOUT = { verbs: ['set', 'rollout'], quietSeconds: 90 }
-/** A pod that tolerates a taint for longer stays on its node. */
-const MAX_WAIT_SECONDS = 600
-const RE_UNMODELLED_FIELD = /not modelled: ([^\s:]+)/
 const APPLY = 'kubectl apply -f -'
-const NODE_PATCH_VERBS = ['cordon', 'uncordon', 'label', 'taint']
-const SCHEDULER = 'kube-scheduler'
-/** Long enough for the node lifecycle controller to update the taints of cordoned nodes. */
-const TAINT_SYNC_MS = 200
+const WAIT: ScriptCommand = { text: '' }
 
-function readState({ cluster, observer }: Recorder, nodeOrder: readonly Node[]): LabState {
+function addName({ names }: Recorder, cached: CachedPod): ObservedPod {
+  return { ...cached, name: names.pods.get(cached.uid)?.numbered ?? cached.pod.metadata.name! }
+}
+
+function readState(recorder: Recorder, nodeOrder: readonly Node[]): LabState {
+  const { cluster } = recorder.run
   const getRank = ({ metadata }: Node) => {
     const index = nodeOrder.findIndex(node => node.metadata.name === metadata.name)
     return index < 0 ? nodeOrder.length : index
   }
-  const observe = (pod: Pod): ObservedPod => ({
-    uid: pod.metadata.uid!,
-    name: observer.names.get(pod.metadata.name!) ?? pod.metadata.name!,
-    pod,
-    nodeName: pod.spec.nodeName,
-  })
+  const pods = list<Pod>(cluster, 'pods').map(pod =>
+    addName(recorder, { uid: pod.metadata.uid!, pod, nodeName: pod.spec.nodeName }),
+  )
 
   return {
     nodes: list<Node>(cluster, 'nodes').sort((a, b) => getRank(a) - getRank(b)),
-    pods: observer.listPods(),
-    finished: list<Pod>(cluster, 'pods').filter(isFinishedPod).map(observe),
+    pods: pods.filter(({ pod }) => !isFinishedPod(pod)),
+    finished: pods.filter(({ pod }) => isFinishedPod(pod)),
     budgets: list<PodDisruptionBudget>(cluster, 'poddisruptionbudgets'),
   }
 }
 
-/** Runs until no pod has been created, bound, started or deleted for a while. @throws SceneInputError */
-function settle({ cluster, observer }: Recorder, path: string, quietSeconds: number): void {
-  let lastSummary = ''
-
-  for (let waited = 0, quiet = 0; quiet < quietSeconds && waited < MAX_WAIT_SECONDS; waited++) {
-    pass(cluster, 1000)
-    if (list(cluster, 'pods').length > MAX_RUNNING_PODS)
-      throw new SceneInputError(`${path}: more than ${MAX_RUNNING_PODS} pods would exist. Use fewer replicas`)
-
-    const pods = observer.listPods()
-    const nodes = list<Node>(cluster, 'nodes')
-    const isLeaving = ({ pod }: ObservedPod) =>
-      pod.metadata.deletionTimestamp || findEvictionDelay(pod, nodes) < MAX_WAIT_SECONDS - waited
-    const summary = pods.map(({ uid, nodeName, pod }) => [uid, nodeName, pod.status?.phase]).join()
-
-    quiet = summary === lastSummary && !pods.some(isLeaving) ? quiet + 1 : 0
-    lastSummary = summary
+/** Reports the recorder's error as one in the input at `path`. */
+async function blameCommand<T>(path: string, run: () => Promise<T>): Promise<T> {
+  try {
+    return await run()
+  } catch (error) {
+    throw error instanceof CommandError ? new SceneInputError(`${path}: ${error.message}`) : error
   }
 }
 
-async function runKubectl(
-  { runCommand, observer, warn }: Recorder,
-  { text, line, path }: Omit<LabCommand, 'verb'>,
-): Promise<CommandResult> {
-  const result = await runCommand(expandNames(text, observer.names), path)
-  checkResult(line, result, path)
+function warnAboutUnmodelled({ recorder, paths, warn }: LabRun, changes: readonly RecordedChange[]): void {
+  const shown = changes.map(({ record }) => record)
 
-  for (const { message } of result.warnings) warn(path, message, RE_UNMODELLED_FIELD.exec(message)?.[1])
-  return result
-}
-
-/** Creates the Namespace and the PriorityClass that a short form or a copied pod has no manifest for. */
-function prepareObject({ cluster }: Recorder, { object, isShortForm }: LabObject): object {
-  const pod = object as Pod
-  const hasPriority = object.kind === 'Pod' && pod.spec?.priority !== undefined
-  createDependencies(cluster, { ...pod, spec: hasPriority ? pod.spec : { containers: [] } })
-
-  const spec = hasPriority ? withPriorityClass(pod.spec) : pod.spec
-  const node = findNode(list<Node>(cluster, 'nodes'), spec?.nodeName)
-  // A running pod's short form has no tolerations, and starts where the author put it.
-  return { ...pod, spec: isShortForm && node ? { ...spec, tolerations: tolerateNoExecuteTaints(node) } : spec }
-}
-
-async function applyObjects(recorder: Recorder, objects: readonly LabObject[]): Promise<void> {
-  for (const item of objects) {
-    let manifest = {}
-    blameRefusal(item.path, () => (manifest = prepareObject(recorder, item)))
-    await runKubectl(recorder, { text: `${APPLY}\n${JSON.stringify(manifest)}`, line: APPLY, path: item.path })
+  for (const { type, record, message, isVisible, field } of listUnmodelled(recorder, shown)) {
+    // A workload whose pods the API server refuses has no pod, and so no decision that could say why.
+    const advice = type === 'refused-pods' ? '. Add what it needs to "pods"' : ''
+    if (isVisible) warn(paths.get(record) ?? 'pods', message + advice, field)
   }
-}
-
-/**
- * Nodes change one after the other, and a real scheduler may retry a pod in between. A step shows the whole command, so
- * this scheduler waits for its last change.
- */
-async function runNodePatches(recorder: Recorder, command: LabCommand): Promise<CommandResult> {
-  operate(recorder.cluster, { op: 'pause', actor: SCHEDULER })
-  const result = await runKubectl(recorder, command)
-  pass(recorder.cluster, TAINT_SYNC_MS)
-  operate(recorder.cluster, { op: 'resume', actor: SCHEDULER })
-  return result
-}
-
-async function recordCommand(recorder: Recorder, command: LabCommand, before: LabState): Promise<RecordedChange> {
-  const { line, verb, path } = command
-  const run = NODE_PATCH_VERBS.includes(verb) ? runNodePatches : runKubectl
-  const { responses } = await run(recorder, command)
-
-  const nodes = list<Node>(recorder.cluster, 'nodes')
-  if (before.nodes.some(({ metadata }) => !findNode(nodes, metadata.name)))
-    throw new SceneInputError(`${path}: "${line}" deletes a node, which isn't supported. ${SUPPORTED_COMMANDS}`)
-
-  startNewKubelets(recorder.cluster, path)
-
-  const quietSeconds = ROLLOUT.verbs.includes(verb) ? ROLLOUT.quietSeconds : QUIET_SECONDS
-  return { ...finishChange(recorder, before, path, quietSeconds), command, refused: listRefusedEvictions(responses) }
-}
-
-/** A workload whose pods the API server refuses has no pod, and so no step that could say why. */
-function warnAboutRefusedPods({ cluster, warn, refusedWorkloads }: Recorder, path: string): void {
-  for (const { reason, message, involvedObject } of list<CoreEvent>(cluster, 'events')) {
-    if (reason !== 'FailedCreate' || refusedWorkloads.has(involvedObject.uid)) continue
-
-    refusedWorkloads.add(involvedObject.uid)
-    warn(path, `a ${involvedObject.kind} can't create its pods: ${message}. Add what it needs to "pods"`)
-  }
-}
-
-function finishChange(
-  recorder: Recorder,
-  before: LabState,
-  path: string,
-  quietSeconds = QUIET_SECONDS,
-): RecordedChange {
-  settle(recorder, path, quietSeconds)
-  warnAboutRefusedPods(recorder, path)
-
-  return { ...recorder.observer.take(), before, after: readState(recorder, before.nodes) }
 }
 
 function warnAboutLostPods({ existing }: LabInput, { pods, finished }: LabState, warn: InputWarn): void {
@@ -210,25 +118,63 @@ function warnAboutLostPods({ existing }: LabInput, { pods, finished }: LabState,
   }
 }
 
+/** @throws SceneInputError */
+async function recordChange(run: LabRun, command: ScriptCommand, path: string): Promise<RecordedChange> {
+  const { recorder, state: before } = run
+  const record = await blameCommand(path, () => recordCommand(recorder, command))
+  run.paths.set(record, path)
+
+  run.state = readState(recorder, before.nodes)
+  const attempts = record.cycles.map(cycle => toAttempt(cycle, pod => addName(recorder, pod)))
+  return { record, attempts, before, after: run.state }
+}
+
+/** @throws SceneInputError */
+async function recordExistingObjects(run: LabRun, objects: readonly LabObject[]): Promise<RecordedChange> {
+  const { recorder, warn } = run
+
+  for (const item of objects) {
+    const manifest = prepareManifest(recorder.run.cluster, item)
+    const warnings = await blameCommand(item.path, () => applyUnseen(recorder, manifest))
+    for (const { message, field } of warnings.filter(({ isVisible }) => isVisible)) warn(item.path, message, field)
+  }
+
+  runUnseen(recorder)
+  return recordChange(run, WAIT, 'pods')
+}
+
+function recordFirstPods(run: LabRun, objects: readonly LabObject[]): Promise<RecordedChange> {
+  const manifests = objects.map(item => JSON.stringify(prepareManifest(run.recorder.run.cluster, item)))
+  const command = objects.length > 0 ? { text: `${APPLY}\n${manifests.join('\n---\n')}` } : { ...WAIT, seconds: 0 }
+  return recordChange(run, command, objects.length === 1 ? objects[0]!.path : 'pod')
+}
+
+async function recordListedCommand(run: LabRun, texts: readonly string[], index: number): Promise<RecordedChange> {
+  const path = `commands[${index}]`
+  const command = await blameCommand(path, async () => readListedCommand(texts, index))
+  const change = await recordChange(run, command, path)
+
+  return { ...change, line: command.text ? change.record.shown.line : texts[index]!.replace('$', '').trim() }
+}
+
 /** @throws SceneInputError if the API server refuses a manifest, or a command fails */
 export async function recordLab(input: LabInput): Promise<RecordedLab> {
   const warnings = [...input.warnings]
   const warn: InputWarn = (...warning) => warnings.push(warning)
-  const cluster = startNodes(input.nodes, warn)
-  const runCommand = await createCommandRunner(cluster, input.files)
-  const observer = observeScheduler(cluster)
-  const recorder: Recorder = { cluster, observer, runCommand, warn, refusedWorkloads: new Set() }
-
+  const recorder = createRecorder(startNodes(input.nodes, warn), { files: input.files, maxPods: MAX_RUNNING_PODS })
   const nodes = input.nodes.map(({ object }) => object)
-  const empty = readState(recorder, nodes)
-  await applyObjects(recorder, input.existing)
-  const setup = finishChange(recorder, empty, 'pods')
+  for (const node of nodes) addManifest(recorder, { apiVersion: 'v1', kind: 'Node', ...node })
+
+  const run: LabRun = { recorder, warn, paths: new Map(), state: readState(recorder, nodes) }
+
+  const setup = await recordExistingObjects(run, input.existing)
   warnAboutLostPods(input, setup.after, warn)
+  endSetup(recorder)
 
-  await applyObjects(recorder, input.first)
-  const changes = [finishChange(recorder, setup.after, 'pod')]
+  const changes = [await recordFirstPods(run, input.first)]
+  endSetup(recorder)
+  for (const index of input.commands.keys()) changes.push(await recordListedCommand(run, input.commands, index))
+  warnAboutUnmodelled(run, changes)
 
-  for (const command of input.commands) changes.push(await recordCommand(recorder, command, changes.at(-1)!.after))
-
-  return { setup, changes, warnings }
+  return { setup, changes, names: recorder.names, state: changes.at(-1)!.record.states.at(-1)!, warnings }
 }

@@ -1,22 +1,24 @@
 /** Turns a recorded lab into frames: one for each change, and one for each decision that follows it. */
+import type { Node } from '#cluster/objects'
+import type { ClusterState } from '#live/records'
 import type { CandidateNode, SchedulingChart, SchedulingLabChart, Text } from '#scenes/frames'
 import type { Show, Warn } from '#scenes/input'
 import type { Obstacle } from './find-obstacles.ts'
+import type { ObservedPod } from './lab-pods.ts'
 import type { PodChanges } from './list-pod-changes.ts'
-import type { ObservedPod } from './observe-scheduler.ts'
+import type { Narration } from './narrate-lab.ts'
 import type { LabDecision, PlannedChange } from './plan-steps.ts'
 import type { PodList } from './pod-list.ts'
 import type { RecordedLab } from './record-lab.ts'
+import { formatOutput } from '#live/records'
 import { NODE_UNSCHEDULABLE } from '../../script/scheduler-filters.ts'
 import { NODE_AFFINITY, TAINT_TOLERATION } from '../../script/scheduler-plugins.ts'
-import { compareNodes } from './compare-nodes.ts'
+import { findNode } from './compare-nodes.ts'
 import { createNodeView, describeNodes } from './describe-nodes.ts'
-import { explainChange } from './explain-change.ts'
 import { explainLabDecision, explainOnlyFit, findPinnedNode } from './explain-lab-decision.ts'
-import { explainOutcome } from './explain-outcome.ts'
-import { findPod, listPodChanges } from './list-pod-changes.ts'
-import { sortByName } from './name-pods.ts'
-import { createPhrase } from './phrases.ts'
+import { findPod, sortByName } from './lab-pods.ts'
+import { listPodChanges } from './list-pod-changes.ts'
+import { narrateChange, narrateOutcome } from './narrate-lab.ts'
 import { describeAttempt, planSteps } from './plan-steps.ts'
 import {
   explainFailure,
@@ -27,11 +29,9 @@ import {
   updatePod,
 } from './pod-list.ts'
 
-interface StepBuilder {
+interface StepBuilder extends Narration {
   list: PodList
   ignored: string[]
-  /** Up to the one that is being shown. */
-  changes: PlannedChange[]
   show: Show
 }
 
@@ -43,24 +43,35 @@ function selectObstacles({ changes }: StepBuilder, change: PlannedChange, isOutc
   if (isOutcome) return change.obstacles
 
   const hasLostPods = change.before.pods.some(pod => !findPod(change.after.pods, pod))
-  const source = hasLostPods || change.refused?.length ? change : changes.at(-2)
+  const source = hasLostPods || change.refused.length > 0 ? change : changes.at(-2)
   return source?.obstacles.filter(({ kind }) => kind === 'budget') ?? []
+}
+
+function describeOutput({ names }: StepBuilder, { record, line }: PlannedChange): SchedulingLabChart['output'] {
+  const { output } = record.shown
+  if (!output || output.isConfirmation || !line) return undefined
+
+  const generated = [...names.pods.values()].filter(({ isGenerated }) => isGenerated)
+  const { lines } = formatOutput(output, new Map(generated.map(({ name, numbered }) => [name, numbered])))
+  return { lines, isError: output.isError }
 }
 
 function addStep(
   builder: StepBuilder,
   text: Text,
+  state: ClusterState,
   details: Pick<SchedulingLabChart, 'isOutcome' | 'decision' | 'winnerNote' | 'lastFailure'>,
 ): void {
   const { list, ignored, changes, show } = builder
   const change = changes.at(-1)!
-  const nodes = describeNodes(changes, selectObstacles(builder, change, details.isOutcome), list.view)
+  const nodes = describeNodes(changes, selectObstacles(builder, change, details.isOutcome), list.view, state)
 
   const chart: SchedulingLabChart = {
     type: 'scheduling-lab',
-    command: change.command?.line,
+    command: change.line,
+    output: describeOutput(builder, change),
     nodes,
-    hiddenNodeCount: change.after.nodes.length - nodes.length,
+    hiddenNodeCount: change.after.nodes.filter(({ metadata }) => !list.view.drawn.includes(metadata.name!)).length,
     pods: [...list.pods.values()],
     rejections: list.rejections,
     resource: list.view.resource,
@@ -85,7 +96,8 @@ function addChangeStep(builder: StepBuilder, change: PlannedChange, pods: PodCha
   if (isOutcome) finishChange(list, change, pods)
 
   const lastFailure = isOutcome ? recallFailure(builder, change) : undefined
-  addStep(builder, explainChange(change, pods), { isOutcome, lastFailure })
+  const state = isOutcome ? change.record.states.at(-1)! : pods.reaction
+  addStep(builder, narrateChange(builder, pods), state, { isOutcome, lastFailure })
 }
 
 /** Brings the list up to the end of a change. */
@@ -95,18 +107,29 @@ function finishChange(list: PodList, { after }: PlannedChange, { departures }: P
   removeMissingPods(list, after.pods)
 }
 
-/** A DaemonSet's pod is checked against one node only, so the others have no verdict. */
-function toChart(decision: Pick<LabDecision, 'attempt' | 'chart'>): SchedulingChart {
+/**
+ * A DaemonSet's pod is checked against one node only, so the others have no verdict. Neither has a node that has changed
+ * since the cycle, as when one command changes several nodes.
+ */
+function toChart(decision: Pick<LabDecision, 'attempt' | 'chart'>, { after }: PlannedChange): SchedulingChart {
   const pinned = findPinnedNode(decision)
+  const readRules = (nodes: readonly Node[], name: string) => {
+    const { metadata, spec } = findNode(nodes, name) ?? {}
+    return JSON.stringify([metadata?.labels, spec?.unschedulable, spec?.taints])
+  }
+  const isStale = ({ name, rejection }: CandidateNode) =>
+    NODE_FILTERS.includes(rejection?.plugin ?? '') &&
+    readRules(decision.attempt.nodes, name) !== readRules(after.nodes, name)
+
   const nodes = decision.chart.nodes.map(node =>
-    pinned && node.name !== pinned ? { ...node, rejection: undefined } : node,
+    (pinned && node.name !== pinned) || isStale(node) ? { ...node, rejection: undefined } : node,
   )
   return { ...decision.chart, nodes, stage: 'next' }
 }
 
 /** The scheduler retries a pod only if that might help, so a verdict is dropped once what it read has changed. */
 function recallFailure({ changes, list }: StepBuilder, change: PlannedChange): SchedulingChart | undefined {
-  const { nodes, pods } = change.after
+  const { pods } = change.after
   const isWaiting = (subject: ObservedPod) => pods.some(({ uid, nodeName }) => uid === subject.uid && !nodeName)
   const attempt = changes.flatMap(({ attempts }) => attempts).findLast(({ subject }) => isWaiting(subject))
   if (!attempt) return undefined
@@ -114,11 +137,9 @@ function recallFailure({ changes, list }: StepBuilder, change: PlannedChange): S
   const listUids = (all: readonly ObservedPod[], node: string) =>
     all.flatMap(pod => (pod.nodeName === node ? pod.uid : [])).join()
   const isStale = ({ name, rejection }: CandidateNode) =>
-    NODE_FILTERS.includes(rejection?.plugin ?? '')
-      ? compareNodes(attempt.nodes, nodes).some(({ node }) => node === name)
-      : listUids(attempt.pods, name) !== listUids(pods, name)
+    !NODE_FILTERS.includes(rejection?.plugin ?? '') && listUids(attempt.pods, name) !== listUids(pods, name)
 
-  const chart = toChart({ attempt, chart: describeAttempt(attempt, change, list.view.drawn) })
+  const chart = toChart({ attempt, chart: describeAttempt(attempt, change, list.view.drawn) }, change)
   return { ...chart, nodes: chart.nodes.map(node => (isStale(node) ? { ...node, rejection: undefined } : node)) }
 }
 
@@ -145,9 +166,14 @@ function addDecisionSteps(builder: StepBuilder, change: PlannedChange, pods: Pod
     if (isOutcome) removeMissingPods(list, listRelevantPods(decision))
 
     const { caption, params } = explainLabDecision(decision, pods.replaced.get(planned.attempt.subject.uid))
-    const sentence = createPhrase(`decision.${caption}`, params)
-    const text = isOutcome ? explainOutcome(builder.changes, pods, sentence) : sentence
-    addStep(builder, text, { isOutcome, decision: toChart(decision), winnerNote: explainOnlyFit({ caption, params }) })
+    const sentence = { key: `decision.${caption}`, params }
+    const text = isOutcome ? narrateOutcome(builder, pods, sentence) : sentence
+    const state = change.record.states.findLast(({ time }) => isOutcome || time <= planned.attempt.time)!
+    addStep(builder, text, state, {
+      isOutcome,
+      decision: toChart(decision, change),
+      winnerNote: explainOnlyFit({ caption, params }),
+    })
   }
 }
 
@@ -165,7 +191,14 @@ export function showLab(lab: RecordedLab, show: Show, warn: Warn): void {
   const plan = planSteps(lab, warn)
   const list: PodList = { view: createNodeView(plan), getVersion: plan.getVersion, pods: new Map(), rejections: [] }
   const ignored = [...new Set(lab.warnings.flatMap(([, , name]) => name ?? []))]
-  const builder: StepBuilder = { list, ignored, changes: [plan.setup], show }
+  const builder: StepBuilder = {
+    list,
+    ignored,
+    changes: [plan.setup],
+    names: lab.names,
+    getVersion: plan.getVersion,
+    show,
+  }
   listExistingPods(list, plan.setup)
 
   for (const change of plan.changes) {

@@ -62,7 +62,9 @@ it('shows the Ready pod for which the next one has waited', async () => {
   const { altText, caption } = await playToEnd(applyStatefulSet())
 
   expect(altText).toMatch(/MODIFIED queue-0, Running.*ADDED queue-1, Pending/)
-  expect(caption).toBe('The StatefulSet controller created pods queue-0 and queue-1, which are now Running.')
+  expect(caption).toBe(
+    'The StatefulSet controller creates queue-0 and queue-1. queue-0 runs on node-2 and queue-1 runs on node-1.',
+  )
 })
 
 it('keeps the command’s revision in every step, on a slide and on a phone', async () => {
@@ -96,7 +98,7 @@ it('says why the kubelet rejects a pod', async () => {
   const { altText, caption } = await playToEnd(apply(createPod('p', { os: { name: 'windows' } })))
 
   expect(altText).toContain('MODIFIED p, PodOSNotSupported')
-  expect(caption).toBe('The kubelet rejects pod p: “PodOSNotSupported”.')
+  expect(caption).toBe('The kubelet rejects pod p: “PodOSNotSupported”. pods gets MODIFIED.')
 })
 
 it('traces a replacement back to its node', async () => {
@@ -136,7 +138,7 @@ it('names the pod of a new endpoint if pods aren’t watched', async () => {
     writes: ['kubectl scale deployment web --replicas=2'],
   })
 
-  expect(caption).toBe('EndpointSlice web now also lists B.')
+  expect(caption).toBe('kubectl scales Deployment web up to 2. EndpointSlice web now also lists B.')
 })
 
 it('has a long name in full', async () => {

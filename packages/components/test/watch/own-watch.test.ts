@@ -27,6 +27,7 @@ it.each(['ReplicaSet controller', 'replicaset-controller', 'contrôleur de Repli
       'kubectl | pod A: Terminating | MODIFIED',
       `[${name}] | pod B: created | ADDED`,
       'scheduler | pod B: on node-1 | MODIFIED',
+      'kubelet | pod A: Completed | MODIFIED',
       'kubelet | pod A: deleted | DELETED',
       'kubelet | pod B: Running | MODIFIED',
     ])

@@ -1,8 +1,8 @@
 /** Chooses a command's steps, so that the last one shows the outcome and has room for its cause. */
 import type { ContainerStatus } from '#cluster/objects'
+import type { Revision } from '#live/records'
 import type { Fold } from './fold-revisions.ts'
 import type { CommandContext } from './list-deliveries.ts'
-import type { Revision } from '#live/records'
 import type { RecordedWrite } from './recorded-write.ts'
 import type { SelectedStep } from './select-columns.ts'
 import {

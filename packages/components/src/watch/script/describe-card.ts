@@ -1,7 +1,7 @@
 /** Says in a few words what a revision has changed: `label app removed`, `replicas: 2 → 1`, `Running, 2 restarts`. */
+import type { Revision } from '#live/records'
 import type { Phrase, Text } from '#scenes/frames'
 import type { ChangedField } from './list-changed-fields.ts'
-import type { Revision } from '#live/records'
 import type { ObjectPrinter, StepContext } from './print-objects.ts'
 import { MASK } from '#cluster/privacy'
 import {

@@ -1,6 +1,6 @@
 /** Tells who has written some revisions, and what they do to their objects. */
-import type { Text, Writer } from '#scenes/frames'
 import type { Revision, WriteRequest } from '#live/records'
+import type { Text, Writer } from '#scenes/frames'
 import { resourceTypes } from '#cluster/apiserver'
 import { writers } from '#scenes/frames'
 import { CONTROLLER_EVENT_NAMES } from '#scenes/script'

@@ -1,7 +1,7 @@
 /** Sentences about an object's state, as a revision has it. */
 import type { Unstructured } from '#cluster/apiserver'
-import type { Phrase } from '#scenes/frames'
 import type { Revision } from '#live/records'
+import type { Phrase } from '#scenes/frames'
 import type { ObjectPrinter } from './print-objects.ts'
 import { MASK } from '#cluster/privacy'
 import { findFitError, findRejection, findReplicaFailure } from './classify-revision.ts'

@@ -1,6 +1,6 @@
 /** Says who has written a step's revisions, and what they change. */
-import type { Phrase } from '#scenes/frames'
 import type { Revision } from '#live/records'
+import type { Phrase } from '#scenes/frames'
 import type { ObjectPrinter, StepContext } from './print-objects.ts'
 import { MASK } from '#cluster/privacy'
 import { countAddedTaints, endsGracePeriod, findResult, isScaleDown, isStatusUpdate } from './classify-revision.ts'

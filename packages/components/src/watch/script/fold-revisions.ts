@@ -21,6 +21,8 @@ export interface Fold {
 }
 
 const MAX_STEPS_PER_COMMAND = 6
+/** A pod that is Ready later than this after another is gone has waited for something, such as its image. */
+const MAX_RACE_MS = 1_000
 const STATUS_UPDATE = 'status'
 
 /**
@@ -34,7 +36,11 @@ function isInterlude(revision: Revision, later: readonly Revision[], seenActions
   const nextWrite = later.findIndex(other => !isStatusUpdate(other))
   const { verb, client } = later[nextWrite]?.request ?? {}
   const awaitsRemoval = isStatusUpdate(revision) && verb === 'delete' && client!.startsWith('kubelet/')
-  return awaitsRemoval && later.findIndex(becomesReady) > nextWrite
+  const ready = later.find(becomesReady)
+  if (!awaitsRemoval || !ready) return false
+
+  const delay = ready.time - later[nextWrite]!.time
+  return delay > 0 && delay < MAX_RACE_MS
 }
 
 /**

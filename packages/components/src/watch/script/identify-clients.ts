@@ -1,7 +1,7 @@
 /** Tells by its name which of the cluster's components a watcher is, and so which writes are its own. */
+import type { WriteRequest } from '#live/records'
 import type { Writer } from '#scenes/frames'
 import type { Watcher } from '../input/watch-input.ts'
-import type { WriteRequest } from '#live/records'
 import { writers } from '#scenes/frames'
 import { CONTROLLER_EVENT_NAMES } from '#scenes/script'
 

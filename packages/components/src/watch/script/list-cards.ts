@@ -1,11 +1,10 @@
 /** The cards in etcd's column, for a watch on the API server. */
+import type { Revision, ShownOutcome, WriteRequest } from '#live/records'
 import type { WatchCard } from '#scenes/frames'
 import type { WatchInput } from '../input/watch-input.ts'
-import type { Revision, ShownOutcome, WriteRequest } from '#live/records'
 import type { WatchStep } from './list-steps.ts'
 import type { StepContext } from './print-objects.ts'
 import type { StoryCard } from './watch-story.ts'
-import { API_SERVER } from './recorded-write.ts'
 import { describeCard } from './describe-card.ts'
 import { describeWriter } from './describe-revisions.ts'
 import { addTriggers } from './find-trigger.ts'
@@ -14,6 +13,7 @@ import { groupBy } from './group-by.ts'
 import { findSendingWatcher } from './identify-clients.ts'
 import { findRevisionStep } from './list-steps.ts'
 import { createPhrase } from './phrases.ts'
+import { API_SERVER } from './recorded-write.ts'
 import { BEFORE, createPanelPhrase } from './watch-story.ts'
 
 /** In characters. More or longer names are counted. */

@@ -1,10 +1,10 @@
 /** Chooses the columns of a watch: those of kubectl that change, or else the label or field that does. */
 import type { Unstructured } from '#cluster/apiserver'
-import type { ChangedField } from './list-changed-fields.ts'
 import type { Revision } from '#live/records'
+import type { ChangedField } from './list-changed-fields.ts'
 import type { ObjectPrinter } from './print-objects.ts'
-import { MASK } from '#cluster/privacy'
 import { isDeepEqual } from '#cluster/json'
+import { MASK } from '#cluster/privacy'
 import { becomesUnschedulable, changesReadiness, gainsReplicaFailure, isStatusUpdate } from './classify-revision.ts'
 import { groupBy } from './group-by.ts'
 import { findLabelKey, shortenFieldPath } from './list-changed-fields.ts'

@@ -1,6 +1,6 @@
 /** What each client receives of some revisions, or why it receives nothing. */
-import type { Watcher, WatchInput } from '../input/watch-input.ts'
 import type { Revision } from '#live/records'
+import type { Watcher, WatchInput } from '../input/watch-input.ts'
 import type { RecordedWatcher, RecordedWrite } from './recorded-write.ts'
 import { ALL_NAMESPACES } from '../input/watch-input.ts'
 import { groupBy } from './group-by.ts'

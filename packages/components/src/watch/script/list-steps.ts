@@ -1,7 +1,7 @@
 /** The steps of a watch on the API server, with their captions. */
 import type { Statement } from '#live/narrate'
-import type { Phrase, WatchPanelsChart } from '#scenes/frames'
 import type { Revision } from '#live/records'
+import type { Phrase, WatchPanelsChart } from '#scenes/frames'
 import type { StepContext } from './print-objects.ts'
 import type { SelectedStep } from './select-columns.ts'
 import { toCaption } from '#live/narrate'

@@ -1,10 +1,10 @@
 /** What a watch may publish of its objects if it has `files`. A printer's cell or a field can hold anything. */
 import type { Unstructured } from '#cluster/apiserver'
-import type { WatchInput } from '../input/watch-input.ts'
 import type { Revision } from '#live/records'
+import type { WatchInput } from '../input/watch-input.ts'
 import type { RecordedWrite } from './recorded-write.ts'
-import { RE_SIMULATED_IP } from '#cluster/privacy'
 import { resourceTypes } from '#cluster/apiserver'
+import { RE_SIMULATED_IP } from '#cluster/privacy'
 import { chooseSteps } from './choose-steps.ts'
 import { formatFieldValue, listChangedFields } from './list-changed-fields.ts'
 import { getObjectId } from './name-objects.ts'

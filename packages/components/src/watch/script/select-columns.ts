@@ -1,7 +1,7 @@
 /** Chooses the revisions of a step that get a card in etcd. A column has those that share one. */
+import type { Revision } from '#live/records'
 import type { Fold } from './fold-revisions.ts'
 import type { CommandContext } from './list-deliveries.ts'
-import type { Revision } from '#live/records'
 import {
   becomesUnschedulable,
   changesReadiness,

@@ -1,8 +1,8 @@
 /** The parts of a caption. */
 import type { Unstructured } from '#cluster/apiserver'
 import type { Statement } from '#live/narrate'
-import type { Phrase, Text } from '#scenes/frames'
 import type { Revision } from '#live/records'
+import type { Phrase, Text } from '#scenes/frames'
 import type { ObjectPrinter } from './print-objects.ts'
 import { resourceTypes } from '#cluster/apiserver'
 import { createStatement } from '#live/narrate'

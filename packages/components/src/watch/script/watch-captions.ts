@@ -1,16 +1,16 @@
 /** Explains a step of a watch: what was written, and what each watcher got. It gives no cause that the trace lacks. */
 import type { Statement } from '#live/narrate'
-import type { Phrase } from '#scenes/frames'
-import type { WatchAction } from './recorded-write.ts'
-import type { Delivery } from './list-deliveries.ts'
 import type { Revision, ShownOutcome } from '#live/records'
+import type { Phrase } from '#scenes/frames'
+import type { Delivery } from './list-deliveries.ts'
 import type { StepContext } from './print-objects.ts'
-import { API_SERVER } from './recorded-write.ts'
+import type { WatchAction } from './recorded-write.ts'
 import { listLatest } from './explain-state.ts'
 import { explainFieldChange, explainWrite } from './explain-write.ts'
 import { groupBy } from './group-by.ts'
 import { listClients, listDeliveries } from './list-deliveries.ts'
 import { createPhrase } from './phrases.ts'
+import { API_SERVER } from './recorded-write.ts'
 import { joinNames, nameObjects, nameWatchers, toStatement } from './sentences.ts'
 
 /** The most surprising come first, because a caption may not have room for all. */

@@ -6,9 +6,9 @@ import type { PodWatcher } from '#scenes/frames'
 import type { Watcher } from '../input/watch-input.ts'
 import { compileWatchSelectors, getApiServer, resourceTypes, sendAndWait } from '#cluster/apiserver'
 import { clusterHandlers, connect, runUntil } from '#cluster/simulation'
+import { getCachedResource } from '#live/records'
 import { readChoice, SceneInputError } from '#scenes/input'
 import { ALL_NAMESPACES } from '../input/watch-input.ts'
-import { getCachedResource } from '#live/records'
 
 type ServedResource = Pick<ResourceType, 'group' | 'version' | 'resource' | 'kind' | 'namespaced'>
 

@@ -94,6 +94,8 @@ export interface ApiServerActor {
   numbers: number
   /** Whether request stages take time and are sent as messages. */
   stages: boolean
+  /** A generator for names and UIDs. Heartbeats draw from the simulation's, so its values depend on the time. */
+  nameGenerator?: { random: number }
   /** On-demand caches that existed before a restart. */
   demanded?: string[]
   /** The deadline timer's time in ms, or Infinity if it isn't set. */

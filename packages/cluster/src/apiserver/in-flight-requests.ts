@@ -8,6 +8,7 @@ import type { ApiRequest } from './request-info.ts'
 import type { ApiResponse, Unstructured } from './status-errors.ts'
 import type { Watcher, WatchEvent } from './watchers.ts'
 import { summarizeEtcdMessage } from '../etcd/summarize-message.ts'
+import { nextRandom } from '../random.ts'
 import { getCertificateUser, getCurrentEtcdMember } from './actor-state.ts'
 import { sendEvents, setWatcherTimer } from './dispatch-watch-events.ts'
 import { handleRequest } from './handle-request.ts'
@@ -164,6 +165,11 @@ export function getRequestDetails(actor: ApiServerActor, client: string): Reques
   return known
 }
 
+/** The number of Events depends on the time too, so they don't use the name generator. */
+function drawRandom({ nameGenerator }: ApiServerActor, { request }: InFlightRequest, context: ActorContext): number {
+  return nameGenerator && getRequestInfo(request).resource !== 'events' ? nextRandom(nameGenerator) : context.random()
+}
+
 /** Catches the flow up with its log, then runs it until it has to wait. */
 function driveFlow(actor: ApiServerActor, flight: InFlightRequest, context: ActorContext): void {
   const opened: { watcher: Watcher; events: WatchEvent[] }[] = []
@@ -189,7 +195,7 @@ function driveFlow(actor: ApiServerActor, flight: InFlightRequest, context: Acto
         actor.server,
         effect,
         actor.epoch + context.now,
-        context.random,
+        () => drawRandom(actor, flight, context),
         (watcher, events) => {
           actor.clients[watcher.id] = { client: flight.client, id: flight.id }
           opened.push({ watcher, events })

@@ -1,4 +1,5 @@
 import type { ClusterOptions, Simulation } from '#cluster/simulation'
+import { getApiServer } from '#cluster/apiserver'
 import { setLatency, startCluster } from '#cluster/simulation'
 import { getSwitches } from '../switches.ts'
 
@@ -18,6 +19,9 @@ export function startRecordedCluster(options: Pick<ClusterOptions, 'nodes' | 'sc
   setLatency(cluster, ['kube-controller-manager', 'kube-apiserver'], LATENCY.controllers)
   setLatency(cluster, ['kube-scheduler', 'kube-apiserver'], LATENCY.scheduler)
   for (const { id } of getSwitches(cluster).filter(({ isNode }) => isNode)) setRuntimeLatency(cluster, id)
+
+  // Controllers break ties by name and UID, which mustn't depend on how long a picture took to set up.
+  getApiServer(cluster).nameGenerator = { random: 0 }
 
   return cluster
 }

@@ -54,10 +54,11 @@ it('gives a new node the labels of a kubelet, and leaves one without resources N
 })
 
 it('shows a node that stops, and says why its pod is replaced', async () => {
-  const { drawings, captions } = await playLab({ nodes, pods, commands: ['stop node-1', 'start node-1'] })
+  const { drawings, captions, charts } = await playLab({ nodes, pods, commands: ['stop node-1', 'start node-1'] })
   const lids = drawings.map(drawing => readParts(drawing, 'node-1/lid/0'))
 
   expect(lids).toEqual(['', 'off', 'off, NotReady', ''])
+  expect(charts.map(({ pods }) => pods[0]!.state)).toEqual(['bound', 'bound', 'terminating', 'gone'])
   expect(captions[2]).toContain('the toleration runs out and web-1 is evicted. web-3 goes to node-2.')
 })
 

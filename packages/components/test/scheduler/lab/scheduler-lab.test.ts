@@ -57,7 +57,7 @@ const OUTCOMES: Record<keyof typeof LABS, [caption: string, shown: Record<string
     { 'node-3/verdict': 'no new pods', 'node-3/lid': 'cordoned' },
   ],
   budget: [
-    'web-5 stays Pending. A disruption budget blocks the eviction of web-3: it needs 3 healthy pods and has 3.',
+    'web-5 stays Pending. A disruption budget blocks the eviction of web-1: it needs 3 healthy pods and has 3.',
     { 'node-1/verdict': '3 of 4 up' },
   ],
   rollout: [
@@ -237,6 +237,7 @@ it('has no controls', () => {
 it.each([
   [{ commands: ['kubectl delete pod web-1'] }, /^commands\[0\]: .*not found.*start the \w+ with "! "$/],
   [{ commands: ['kubectl cordon node-1', '! kubectl get pods'] }, /^commands\[1\]: .*succeeds/],
+  [{ pods: [createPod('Bee', 1)], commands: [] }, /^pods\[0\]: (?!.*To show).*invalid/],
   [{ commands: ['sleep soon'] }, /^commands\[0\]: .*sleep/],
   [{ commands: Array.from({ length: 7 }).fill('kubectl cordon node-1') }, /^commands: expected 0 to 6 items/],
   [{ commands: ['kubectl apply -f bee.yaml'] }, /Add it to files$/],

@@ -63,6 +63,7 @@ interface LabRun {
 }
 
 const APPLY = 'kubectl apply -f -'
+const RE_FAILURE_ADVICE = /\. To show the failure, .*/
 const WAIT: ScriptCommand = { text: '' }
 
 function addName({ names }: Recorder, cached: CachedPod): ObservedPod {
@@ -92,7 +93,11 @@ async function blameCommand<T>(path: string, run: () => Promise<T>): Promise<T> 
   try {
     return await run()
   } catch (error) {
-    throw error instanceof CommandError ? new SceneInputError(`${path}: ${error.message}`) : error
+    if (!(error instanceof CommandError)) throw error
+
+    // Only a listed command can be marked as failing.
+    const message = path.startsWith('commands') ? error.message : error.message.replace(RE_FAILURE_ADVICE, '')
+    throw new SceneInputError(`${path}: ${message}`)
   }
 }
 

@@ -143,7 +143,7 @@ function recallFailure({ changes, list }: StepBuilder, change: PlannedChange): S
   return { ...chart, nodes: chart.nodes.map(node => (isStale(node) ? { ...node, rejection: undefined } : node)) }
 }
 
-/** Lists the pods that have a part in the verdict on their node. Any other that is terminating can be shown as gone. */
+/** Lists the pods that have a part in the verdict on their node. Any other that leaves can be shown as gone. */
 function listRelevantPods({ attempt, chart }: LabDecision): ObservedPod[] {
   const closed = chart.nodes.filter(({ rejection }) => rejection && NODE_FILTERS.includes(rejection.plugin))
   return attempt.pods.filter(({ nodeName }) => !closed.some(({ name }) => name === nodeName))
@@ -163,7 +163,7 @@ function addDecisionSteps(builder: StepBuilder, change: PlannedChange, pods: Pod
     // The pods that leave after the last decision have no step of their own.
     const late = isOutcome ? pods.departures.filter(departure => !findPod(subjects, departure)) : []
     for (const departure of late) showDeparture(list, departure)
-    if (isOutcome) removeMissingPods(list, listRelevantPods(decision))
+    if (isOutcome) removeMissingPods(list, [...listRelevantPods(decision), ...change.after.pods])
 
     const { caption, params } = explainLabDecision(decision, pods.replaced.get(planned.attempt.subject.uid))
     const sentence = { key: `decision.${caption}`, params }

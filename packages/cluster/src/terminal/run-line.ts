@@ -33,6 +33,7 @@ const MAX_PROGRAM_CALLS = 300
 const MAX_REPLAYED_WORDS = 1_000_000
 /** The state is copied to other windows with every update. */
 const MAX_STATE_LENGTH = 200_000
+const STDIN_PATH = '/dev/stdin'
 
 /** Prints the part of each replay's output that is new. Every replay extends both streams of the previous one. */
 function createOutputPrinter(print: TerminalHost['print']) {
@@ -95,7 +96,7 @@ export async function runTerminalLine(
     const workspace: KubectlWorkspace = {
       namespace,
       setNamespace: name => (namespace = name),
-      readFile: path => manifest ?? machine.read(machine.resolvePath(path)),
+      readFile: path => manifest ?? (path === STDIN_PATH ? input : machine.read(machine.resolvePath(path))),
       writeFile: (path, text) => (record.files[machine.resolvePath(path)] = text),
       listDirectory: path =>
         machine.isDirectory(machine.resolvePath(path)) ? machine.list(machine.resolvePath(path)) : undefined,

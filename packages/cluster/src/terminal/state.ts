@@ -1,4 +1,5 @@
 /** What a terminal remembers between command lines. It is plain JSON and part of the link format. */
+import { resolvePath } from '../kubelet/shell/resolve-path.ts'
 
 const SECTIONS = ['files', 'variables', 'aliases', 'settings'] as const
 type Section = (typeof SECTIONS)[number]
@@ -11,10 +12,10 @@ export type TerminalChanges = Partial<Record<Section, Record<string, string | nu
 
 export const HOME = '/root'
 
-/** @param files text by name, placed in the home directory */
+/** @param files text by path, relative to the home directory */
 export function createTerminalState(files: Readonly<Record<string, string>> = {}): TerminalState {
   return {
-    files: Object.fromEntries(Object.entries(files).map(([name, text]) => [`${HOME}/${name}`, text])),
+    files: Object.fromEntries(Object.entries(files).map(([name, text]) => [resolvePath(HOME, name), text])),
     variables: { HOME, PATH: '/usr/local/bin:/usr/bin:/bin' },
     aliases: { k: 'kubectl' },
     settings: { cwd: HOME, namespace: 'default' },

@@ -1,5 +1,6 @@
 /** The in-memory, deterministic machine that a command runs on: variables, files, a clock and a network. */
 import type { NetworkReply, NetworkRequest } from '../../http.ts'
+import { resolvePath } from './resolve-path.ts'
 
 /**
  * A file write, or a deletion if `text` is absent. `at` is ms since the container started. A directory's text is
@@ -256,14 +257,7 @@ export function createMachine({
         throw new ControlFlowSignal('exit', 137, 'OOMKilled')
       }
     },
-    resolvePath: (path: string) => {
-      const parts: string[] = []
-      for (const part of (path.startsWith('/') ? path : `${machine.cwd}/${path}`).split('/')) {
-        if (part === '..') parts.pop()
-        else if (part && part !== '.') parts.push(part)
-      }
-      return `/${parts.join('/')}`
-    },
+    resolvePath: (path: string): string => resolvePath(machine.cwd, path),
     isDirectory: (path: string) =>
       path === '/' ||
       fileSystem.get(path) === DIRECTORY_MARKER ||

@@ -17,21 +17,27 @@ const RE_QUOTED = /\\.|"(?:[^"\\]|\\.)*"|'[^']*'/g
 const RE_OPERATOR = /[;&|(`]|^#/
 const RE_HERE_STRING = /^<<<./
 const RE_FINAL_OPERATOR = /[;&|]+$/
+const RE_REDIRECTION = /^\d?>/
+const RE_PRINTED_SUBSTITUTION = /[(`](?:echo|printf)$/
+const RE_SHORT_OPTION = /^-(?:[a-z]{1,3}|[a-z]?\d{1,3}|[a-z][ :,/])$/i
 const RE_PLAIN_COMMAND = /^(?:kubectl|k|stop|start|cut|heal|load|sleep) [^\n|;&<>$`#]*$/
 
 /** Their `key=value` arguments are scheduling fields. */
 const PUBLIC_SUBCOMMANDS = [['label'], ['taint'], ['set', 'image'], ['set', 'selector']]
 const PRINTING_PROGRAMS = ['echo', 'printf']
+/** The word after one of their options is a pattern or a count, as it would be without the option. */
+const LINE_FILTERS = ['grep', 'sort', 'uniq', 'wc', 'head', 'tail', 'cut', 'tr', 'awk']
+const KUBECTL_NAMES = ['kubectl', 'k']
 const SHELL_KEYWORDS = ['$', '!', 'do', 'then']
-const BEFORE_SUBCOMMAND = new Set([...SHELL_KEYWORDS, 'kubectl', 'k'])
+const BEFORE_SUBCOMMAND = new Set([...SHELL_KEYWORDS, ...KUBECTL_NAMES])
 const DATA_FLAGS = ['--from-literal', '-p', '--patch']
 const JSON_FLAGS = ['--overrides', '-p', '--patch']
 
 const masker = createMasker({ placeholder: MASK })
 
-function hasOperator(word: string): boolean {
-  return RE_OPERATOR.test(word.replace(RE_QUOTED, '_'))
-}
+const blankQuotes = (word: string) => word.replace(RE_QUOTED, '_')
+const hasOperator = (word: string) => RE_OPERATOR.test(blankQuotes(word))
+const findProgram = (positionals: readonly string[]) => positionals.find(name => !SHELL_KEYWORDS.includes(name)) ?? ''
 
 function hasPublicPairs(positionals: readonly string[]): boolean {
   const start = positionals.findIndex(word => !BEFORE_SUBCOMMAND.has(word))
@@ -39,7 +45,7 @@ function hasPublicPairs(positionals: readonly string[]): boolean {
 }
 
 function isShellText(positionals: readonly string[], word: string): boolean {
-  const program = positionals.find(name => !SHELL_KEYWORDS.includes(name)) ?? ''
+  const program = findProgram(positionals)
   return PRINTING_PROGRAMS.includes(program) || positionals.at(-1) === '<<<' || RE_HERE_STRING.test(word)
 }
 
@@ -64,6 +70,7 @@ export function filterCommand(line: string, showsData = false, names: readonly s
   const isDataPublic = showsData && !isSecret
   let openFlag: string | undefined
   let isProgram = false
+  let startsCommand = false
   let positionals: string[] = []
 
   function isPublicValue(flag: string, word: string): boolean {
@@ -73,10 +80,11 @@ export function filterCommand(line: string, showsData = false, names: readonly s
   }
 
   function filterWord(word: string): string {
-    if (isProgram) return maskProgram(word)
+    if (isProgram && !(startsCommand && KUBECTL_NAMES.includes(word))) return maskProgram(word)
 
     // What a shell prints or reads here can end up in a Secret.
     if (!isDataPublic && isShellText(positionals, word)) return maskProgram(word)
+    if (isSecret && findProgram(positionals) === 'for') return maskProgram(word)
 
     const plain = word.replace(RE_QUOTING, '')
     const maskFrom = (start: number) => plain.slice(0, start) + (RE_NAME.exec(plain.slice(start))?.[0] ?? '') + MASK
@@ -85,7 +93,9 @@ export function filterCommand(line: string, showsData = false, names: readonly s
     isProgram = plain === '--'
 
     if (isProgram || SWITCH_FLAGS.has(plain)) return word
-    if (valueOf && !plain.startsWith('--')) return isPublicValue(valueOf, word) ? word : maskFrom(0)
+    if (!isSecret && LINE_FILTERS.includes(findProgram(positionals)) && RE_SHORT_OPTION.test(plain)) return word
+    if (valueOf && !plain.startsWith('--') && !RE_REDIRECTION.test(word))
+      return isPublicValue(valueOf, word) ? word : maskFrom(0)
 
     const [prefix, flag] = RE_FLAG.exec(plain) ?? []
     if (prefix === plain) openFlag = flag
@@ -96,15 +106,23 @@ export function filterCommand(line: string, showsData = false, names: readonly s
       return word
     }
 
-    const isPublicPair = hasPublicPairs(positionals) && !hasOperator(word.replace(RE_FINAL_OPERATOR, ''))
+    const isPublicPair = hasPublicPairs(positionals) && !hasOperator(word)
     const isVariable = positionals.every(name => name === 'export')
     return (isDataPublic && !isVariable) || isPublicPair ? word : maskFrom(0)
   }
 
   return line.replace(RE_WORD, word => {
-    const filtered = filterWord(word)
+    const [operator = ''] = RE_FINAL_OPERATOR.exec(blankQuotes(word)) ?? []
+    const argument = word.slice(0, word.length - operator.length)
+    const filtered = argument && filterWord(argument)
+
+    // The value of a masked argument goes on in the words that its substitution prints.
+    if (filtered !== argument && RE_PRINTED_SUBSTITUTION.test(argument)) isProgram = true
     if (hasOperator(word)) positionals = []
-    return filtered
+    startsCommand = operator !== ''
+    if (startsCommand) openFlag = undefined
+
+    return filtered + operator
   })
 }
 

@@ -49,8 +49,9 @@ export const PUBLIC_FLAGS = toSet(`
 /** kubectl's flags that take no separate value. Theirs is public, as in `--cascade=orphan`. */
 export const SWITCH_FLAGS = toSet(`
   -A -R -i -t -it -ti -w --all --all-namespaces --cascade --command --current --delete-emptydir-data --disable-eviction
-  --dry-run --expose --force --force-conflicts --global-default --ignore-daemonsets --ignore-not-found --now --overwrite
-  --privileged --record --recursive --rm --save-config --server-side --stdin --tty --validate --wait --watch
+  --dry-run --expose --force --force-conflicts --global-default --ignore-daemonsets --ignore-not-found --no-headers --now
+  --overwrite --privileged --record --recursive --rm --save-config --server-side --show-labels --stdin --tty --validate
+  --wait --watch
 `)
 
 /** The words of the simulated shell, its images and their files. */

@@ -57,3 +57,28 @@ it('masks what a shell passes to a Secret, but not the arguments after an object
   expect(showLine(`${create} <<< ZQ`, true)).toBe(`${create} <<< ***`)
   expect(showLine(run)).toBe(run)
 })
+
+it.each([
+  'kubectl get pods --no-headers | wc -l',
+  'kubectl get --show-labels pods',
+  'kubectl logs a --previous | tail -8',
+  'kubectl logs a --previous > log.txt',
+  'kubectl get pods | grep -c Running',
+  "kubectl get pods | grep -v NAME | cut -d' ' -f1",
+  'kubectl delete pod a --now; kubectl get pods',
+  'kubectl run a --image=busybox -- sleep 99 && kubectl get pods',
+])('masks no operator, filter or later command in %s', command => {
+  expect(showLine(command)).toBe(command)
+})
+
+it.each([
+  'kubectl create secret generic a --from-literal=a=$(echo -n ZQ | base64)',
+  'TOKEN=`printf ZQ`',
+  'for p in ZQ; do kubectl create secret generic a --from-literal=a=$p; done',
+  'kubectl get secret a -o yaml | grep -v ZQ',
+  'kubectl exec a -- true && kubectl run b --env A=ZQ',
+  'kubectl exec a -- kubectl ZQ',
+  "kubectl run a --env '>ZQ' --env A=x\\; --token ZQ",
+])('masks the value in %s', command => {
+  expect(showLine(command, true) + showLine(command)).not.toContain('ZQ')
+})

@@ -37,6 +37,7 @@ export {
   getPodLetter,
   REPLACEMENT_POD_SUFFIX,
   SHOP_POD_SUFFIXES,
+  toLetter,
   WEB_POD_SUFFIXES,
 } from './src/frames/pod-letters.ts'
 export type { PrebuiltScene } from './src/frames/prebuilt-scene.ts'

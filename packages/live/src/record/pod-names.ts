@@ -1,7 +1,7 @@
 /** What pictures call pods: `A` or `web-1` for `web-5cc9cc9585-fvqk5`. Commands accept both. */
 import type { ShortNames } from '../short-names.ts'
 import type { PodState } from './cluster-state.ts'
-import { dropHash } from '#scenes/frames'
+import { dropHash, toLetter } from '#scenes/frames'
 
 export interface PodName {
   /** As the API server has it. */
@@ -21,13 +21,7 @@ export interface PodNames {
   nextLetter: number
 }
 
-const LETTER_COUNT = 26
 const CODE_OF_A = 65
-
-export function toLetter(index: number): string {
-  const prefix = index < LETTER_COUNT ? '' : toLetter(Math.floor(index / LETTER_COUNT) - 1)
-  return prefix + String.fromCharCode(CODE_OF_A + (index % LETTER_COUNT))
-}
 
 /** Names the pods that are new. */
 export function addPods({ pods }: PodNames, states: Readonly<Record<string, PodState>>): void {

@@ -21,7 +21,15 @@ export const SHOP_POD_SUFFIXES = ['gk9dl', 'b4kzt', 'tq2zx', '6qq95', 'lfd4w', '
 /** The pod that replaces the one on the lost node. */
 export const REPLACEMENT_POD_SUFFIX = 'h6znr'
 
-const toLetter = (index: number) => String.fromCharCode(65 + index)
+const LETTER_COUNT = 26
+const CODE_OF_A = 65
+
+/** A to Z, then AA. */
+export function toLetter(index: number): string {
+  const prefix = index < LETTER_COUNT ? '' : toLetter(Math.floor(index / LETTER_COUNT) - 1)
+  return prefix + String.fromCharCode(CODE_OF_A + (index % LETTER_COUNT))
+}
+
 const POD_LETTERS: ReadonlyMap<string, string> = new Map([
   ...WEB_POD_SUFFIXES.map((name, index): [string, string] => [name, 'BCADEFGHIJKLM'[index]!]),
   [REPLACEMENT_POD_SUFFIX, 'N'],
@@ -42,8 +50,7 @@ export function assignPodLetters(names: readonly string[], known: Map<string, st
   const used = new Set(known.values())
   for (const name of names.filter(each => !known.has(each))) {
     let letter = getPodLetter(name)
-    for (let index = 0; letter === name || used.has(letter); index++)
-      letter = index < 26 ? toLetter(index) : `${toLetter(Math.floor(index / 26) - 1)}${toLetter(index % 26)}`
+    for (let index = 0; letter === name || used.has(letter); index++) letter = toLetter(index)
     used.add(letter)
     known.set(name, letter)
   }

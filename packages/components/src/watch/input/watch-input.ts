@@ -1,7 +1,8 @@
 /** Reads the input of `etcd-watch`: the watchers and kubectl commands of a custom watch. */
 import type { InputValue } from '#scenes/input'
 import { isObject } from '#cluster/json'
-import { createInputError, readFields, readInteger, readList, readString, removeIndent } from '#scenes/input'
+import { createInputError, readFields, readInteger, readList, readString } from '#scenes/input'
+import { readFiles } from '../../commands/read-files.ts'
 import { EXAMPLE_WATCHERS } from '../script/watch-example-cluster.ts'
 import { WATCH_FIELDS } from './watch-props.ts'
 
@@ -85,14 +86,6 @@ function readWatchers(input: InputValue, defaultResource: InputValue, writeCount
     ...watcher,
     offline: watchers.filter(({ name }) => name === watcher.name).flatMap(({ offline }) => offline),
   }))
-}
-
-function readFiles(input: InputValue): WatchInput['files'] {
-  const { value: files = {}, path } = input
-  if (!isObject(files)) throw createInputError(input, `expected YAML by file name, as in { 'web.yaml': '…' }`)
-
-  const readFile = (name: string) => removeIndent(readString({ value: files[name], path: `${path}.${name}` }))
-  return Object.fromEntries(Object.keys(files).map(name => [name, readFile(name)]))
 }
 
 function readContinuation(value: unknown): WatchInput {

@@ -16,9 +16,10 @@ import {
   recordCommand,
   startRecordedCluster,
 } from '#live/record'
-import { CommandError, letterGeneratedPods } from '#live/records'
+import { letterGeneratedPods } from '#live/records'
 import { SceneInputError } from '#scenes/input'
 import { createExampleCluster, EXAMPLE_NODES } from '#scenes/script'
+import { blameCommand } from '../../commands/blame-command.ts'
 import { findAction, findNoRevision, isDirect } from './classify-command.ts'
 import { finishWatcher, isDown, prepareWatcher } from './connect-watcher.ts'
 import { letterExamplePods, startExample } from './continue-example.ts'
@@ -41,17 +42,13 @@ const RE_PROMPT = /^\s*(?:\$\s+)?/
 const readSwitches = ({ records }: Recorder) => records.at(-1)?.states.at(-1)!.switches ?? {}
 
 /** @throws SceneInputError */
-async function recordItem(
+function recordItem(
   recorder: Recorder,
   input: WatchInput,
   field: 'setup' | 'writes',
   index: number,
 ): Promise<CommandRecord> {
-  try {
-    return await recordCommand(recorder, readListedCommand(input[field], index))
-  } catch (error) {
-    throw error instanceof CommandError ? new SceneInputError(`${field}[${index}]: ${error.message}`) : error
-  }
+  return blameCommand(`${field}[${index}]`, () => recordCommand(recorder, readListedCommand(input[field], index)))
 }
 
 function listRelated(cluster: Simulation): Unstructured[] {

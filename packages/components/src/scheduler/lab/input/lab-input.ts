@@ -4,8 +4,9 @@ import type { InputValue } from '#scenes/input'
 import type { InputDocument } from '../../input/document-input.ts'
 import type { InputWarn } from '../../input/input-warn.ts'
 import type { Located } from '../../input/running-pods-input.ts'
-import { createInputError, isObject, readFields, readList, readString, removeIndent } from '#scenes/input'
+import { createInputError, readFields, readList, readString } from '#scenes/input'
 import { readDefaultNodes } from '#snippets'
+import { readFiles } from '../../../commands/read-files.ts'
 import { readShortPod, readShortRunningPod } from '../../input/cluster-input.ts'
 import { readDocuments, selectKinds } from '../../input/document-input.ts'
 import { getField } from '../../input/field-input.ts'
@@ -163,11 +164,4 @@ function omitPodsElsewhere(objects: LabObject[], nodes: readonly Located<Node>[]
     warn(first.path, problem, `Pod ${name}${others.length > 0 ? ` +${others.length}` : ''}`)
   }
   return objects.filter(item => !elsewhere.includes(item))
-}
-
-function readFiles(input: InputValue): LabInput['files'] {
-  const { value: files = {} } = input
-  if (!isObject(files)) throw createInputError(input, `expected YAML by file name, as in { 'web.yaml': '…' }`)
-
-  return Object.fromEntries(Object.keys(files).map(name => [name, removeIndent(readString(getField(input, name)))]))
 }

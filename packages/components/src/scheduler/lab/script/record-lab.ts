@@ -17,8 +17,7 @@ import {
   recordCommand,
   runUnseen,
 } from '#live/record'
-import { CommandError } from '#live/records'
-import { SceneInputError } from '#scenes/input'
+import { blameCommand } from '../../../commands/blame-command.ts'
 import { isFinishedPod, MAX_RUNNING_PODS } from '../../input/scheduling-fields.ts'
 import { toAttempt } from './describe-cycle.ts'
 import { prepareManifest, startNodes } from './start-lab.ts'
@@ -63,7 +62,6 @@ interface LabRun {
 }
 
 const APPLY = 'kubectl apply -f -'
-const RE_FAILURE_ADVICE = /\. To show the failure, .*/
 const WAIT: ScriptCommand = { text: '' }
 
 function addName({ names }: Recorder, cached: CachedPod): ObservedPod {
@@ -85,19 +83,6 @@ function readState(recorder: Recorder, nodeOrder: readonly Node[]): LabState {
     pods: pods.filter(({ pod }) => !isFinishedPod(pod)),
     finished: pods.filter(({ pod }) => isFinishedPod(pod)),
     budgets: list<PodDisruptionBudget>(cluster, 'poddisruptionbudgets'),
-  }
-}
-
-/** Reports the recorder's error as one in the input at `path`. */
-async function blameCommand<T>(path: string, run: () => Promise<T>): Promise<T> {
-  try {
-    return await run()
-  } catch (error) {
-    if (!(error instanceof CommandError)) throw error
-
-    // Only a listed command can be marked as failing.
-    const message = path.startsWith('commands') ? error.message : error.message.replace(RE_FAILURE_ADVICE, '')
-    throw new SceneInputError(`${path}: ${message}`)
   }
 }
 

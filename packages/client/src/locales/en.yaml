@@ -609,6 +609,7 @@ scene:
   say:
     cluster: 'The cluster has {nodes, plural, one {# node} other {# nodes}} and {total, plural, =0 {no pods} one {# pod} other {# pods}}.'
     tally: '{kind} {name} has {desired, plural, =0 {no replicas} other {{ready, number} of {desired, plural, one {# pod} other {# pods}} Ready}}.'
+    stale-status: 'The controller manager is stopped, so {kind} {name} still reports {reported, plural, one {# Ready pod} other {# Ready pods}} instead of {ready, number}.'
     dots: Each dot is a visitor.
     exec: kubectl runs {program} in {pod}.
     fails: The command fails.
@@ -686,6 +687,7 @@ scene:
     delete-cascade: '{actor} deletes the ReplicaSet, then {pods}.'
     delete-highest: '{actor} deletes {pods}, the pod with the highest ordinal.'
     evict: '{actor} evicts {pods}.'
+    not-replaced: '{pods} {count, plural, one {has no owner, so nothing replaces it} other {have no owner, so nothing replaces them}}.'
     stays: '{pods} {count, plural, one {stays, because it belongs} other {stay, because they belong}} to a DaemonSet.'
     budget: A disruption budget blocks the eviction of {pods}.
     budget-needs: 'A disruption budget blocks the eviction of {pods}: it needs {needed, plural, one {# healthy pod} other {# healthy pods}} and has {healthy, number}.'
@@ -740,7 +742,7 @@ scene:
     placed: '{placements}.'
     placement: '{pods} {count, plural, one {runs} other {run}} on {node}'
     placed-many: '{pods} run on {nodes, plural, one {# node} other {# nodes}}.'
-    rollout-complete-short: 'The rollout is complete.'
+    rollout-complete-short: The rollout is complete.
     undo-short: '{actor} rolls {kind} {name} back to an earlier template.'
     node-joined: '{node} joins the cluster.'
 scenes:
@@ -892,6 +894,7 @@ scene-block:
     restarts: '{pod}: {count, plural, one {# restart} other {# restarts}}'
     terminating: terminating
     down: down with its node
+    stopped: '{component, select, controllers {controller manager} scheduler {scheduler} other {API server}}: stopped'
     load: 'load on {name}: {cpus, plural, one {# CPU} other {# CPUs}}'
 reading:
   title: '{title}: the article'

@@ -602,6 +602,7 @@ scene:
   say:
     cluster: 'Le cluster a {nodes, plural, one {# nœud} other {# nœuds}} et {total, plural, =0 {aucun pod} one {# pod} other {# pods}}.'
     tally: 'Le {kind} {name} {desired, plural, =0 {n’a aucun réplica} other {a {ready, plural, one {# pod} other {# pods}} Ready sur {desired, number}}}.'
+    stale-status: 'Le controller manager est arrêté : le {kind} {name} indique encore {reported, plural, one {# pod} other {# pods}} Ready au lieu de {ready, number}.'
     dots: Chaque point est un visiteur.
     exec: kubectl exécute {program} dans {pod}.
     fails: La commande échoue.
@@ -679,6 +680,7 @@ scene:
     delete-cascade: '{actor} supprime le ReplicaSet, puis {pods}.'
     delete-highest: '{actor} supprime {pods}, le pod au numéro le plus élevé.'
     evict: '{actor} évince {pods}.'
+    not-replaced: '{pods} {count, plural, one {n’a pas de propriétaire, donc rien ne le remplace} other {n’ont pas de propriétaire, donc rien ne les remplace}}.'
     stays: '{pods} {count, plural, one {reste, car il appartient} other {restent, car ils appartiennent}} à un DaemonSet.'
     budget: Un budget de perturbation bloque l’éviction pour {pods}.
     budget-needs: 'Un budget retient {pods} : il exige {needed, plural, one {# pod prêt} other {# pods prêts}} et en a {healthy, number}.'
@@ -733,7 +735,7 @@ scene:
     placed: '{placements}.'
     placement: '{pods} {count, plural, one {tourne} other {tournent}} sur {node}'
     placed-many: '{pods} tournent sur {nodes, plural, one {# nœud} other {# nœuds}}.'
-    rollout-complete-short: 'La mise à jour est terminée.'
+    rollout-complete-short: La mise à jour est terminée.
     undo-short: '{actor} ramène le {kind} {name} à un modèle antérieur.'
     node-joined: '{node} rejoint le cluster.'
 scenes:
@@ -882,6 +884,7 @@ scene-block:
     restarts: '{pod} : {count, plural, one {# redémarrage} other {# redémarrages}}'
     terminating: en cours d’arrêt
     down: éteint avec son nœud
+    stopped: '{component, select, controllers {controller manager} scheduler {scheduler} other {serveur d’API}} : arrêté'
     load: 'charge de {name} : {cpus, number} CPU'
 reading:
   title: '{title} : l’article'

@@ -86,6 +86,22 @@ it.each([
   expect(highlighted.map(({ label, text }) => `${label} ${text}`)).toEqual([row])
 })
 
+it('names an autoscaler’s target, and a load before its effect', async () => {
+  const input = {
+    watchers: [
+      { name: 'audit', resource: 'horizontalpodautoscalers' },
+      { name: 'rollouts', resource: 'deployments' },
+    ],
+    setup: ['kubectl create deployment api --image=nginx', 'kubectl set resources deployment api --requests=cpu=1'],
+    writes: ['kubectl autoscale deployment api --max=5 --cpu=50%', 'load api 1.5', 'load api 0'],
+  }
+  const captions = await getWatchCaptions(input, 'en')
+
+  expect(captions[1]).toContain('1 to 5 pods, with a CPU target of 50%')
+  expect(captions[2]).toContain('get 1.5 CPUs of work')
+  expect(captions.at(-1)).toMatch(/^The load on Deployment api ends\. .* from 3 to 1\.$/)
+})
+
 it('gives objects their article in French', async () => {
   const captions = await getWatchCaptions(WATCH_EXAMPLES.heal, 'fr')
 

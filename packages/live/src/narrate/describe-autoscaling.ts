@@ -86,8 +86,8 @@ function describeScaling({ id }: ClickChange, context: ClickContext): Statement[
 }
 
 export function describeAutoscaling(context: ClickContext): Statement[] {
-  return context.changes.flatMap(change => {
-    if (change.type === 'load-set') return describeLoad(change, context)
+  const loads = context.changes.filter(({ type }) => type === 'load-set').map(change => describeLoad(change, context))
+  const reactions = context.changes.flatMap(change => {
     if (isAutoscaled(change)) return describeScaling(change, context)
 
     const autoscaler = context.after.autoscalers[change.id]!
@@ -100,6 +100,8 @@ export function describeAutoscaling(context: ClickContext): Statement[] {
       delay: autoscaler.wait,
     })
   })
+
+  return [...loads, ...reactions]
 }
 
 /** The last measurement. After a `sleep`, or while the controllers are stopped, it could be out of date. */

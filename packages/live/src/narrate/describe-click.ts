@@ -4,13 +4,13 @@ import type { ApiWrite, CommandRecord } from '../record/recording.ts'
 import type { ClickContext, Statement } from './statement.ts'
 import { resourceTypes } from '#cluster/apiserver'
 import { countReadyPods, getErrorRate, getRootId } from '../record/cluster-state.ts'
+import { describeAutoscaling, describeUsage } from './describe-autoscaling.ts'
 import {
   describeNodeLabels,
   describeRunningPods,
   describeUnscheduledPods,
   mergeNodeStatements,
 } from './describe-node-rules.ts'
-import { describeAutoscaling, describeUsage } from './describe-autoscaling.ts'
 import { describePodReports } from './describe-pod-reports.ts'
 import { describeBlockedEvictions, describePodTurnover } from './describe-pod-turnover.ts'
 import { describeScheduling } from './describe-scheduling.ts'
@@ -19,6 +19,7 @@ import {
   describeOutcome,
   describeReplicaSets,
   describeResults,
+  describeStaleStatuses,
   describeWorkloadChanges,
   isRolloutRound,
 } from './describe-workloads.ts'
@@ -201,7 +202,7 @@ function describeChanges(context: ClickContext): Statement[] {
     ...describeWarnings(context),
     ...describeResults(context),
     ...describeVisitors(context, isRollout && !isOnlyCleanup),
-    ...(isLast ? [...describeUsage(context), ...describeOutcome(context)] : []),
+    ...(isLast ? [...describeUsage(context), ...describeOutcome(context), ...describeStaleStatuses(context)] : []),
   ]
 }
 

@@ -112,9 +112,14 @@ function describeDeletion(
 
   const actor = write.by
   if (actor === 'kube-scheduler') return createStatement(0, 'preempt', { pods })
-  if (actor === 'taint-eviction-controller') return describeTaintEviction(group, write.time, context)
+  if (actor === 'taint-eviction-controller')
+    return [describeTaintEviction(group, write.time, context), ...describeBarePods(group)]
   if (write.resource === 'pods/eviction')
-    return [createStatement(0, 'evict', { actor, pods }), ...describeStayingPods(pod.node, context)]
+    return [
+      createStatement(0, 'evict', { actor, pods }),
+      ...describeBarePods(group),
+      ...describeStayingPods(pod.node, context),
+    ]
   if (actor === 'garbage-collector' && isCascade(pod, group, context))
     return createStatement(0, 'delete-cascade', { actor, pods })
 
@@ -136,6 +141,12 @@ function describeTaintEviction(group: PodChange[], time: number, context: ClickC
   const hasWaited = wereOnLostNodes || findTolerationSeconds(group[0]!, context) > 0
   if (hasWaited && delay > MIN_DELAY_MS) return createStatement(0, 'toleration', { pods, delay })
   return createStatement(0, 'taint-evict', { pods })
+}
+
+/** An eviction looks like a move, but only an owner makes a new pod. */
+function describeBarePods(evicted: PodChange[]): Statement[] {
+  const bare = evicted.filter(({ pod }) => !pod.owner)
+  return describeAll(bare, 1, 'not-replaced')
 }
 
 /** A drain leaves the pods of DaemonSets on their node. */

@@ -1,7 +1,7 @@
 /** Statements about Deployments and the other owners of pods. */
 import type { ClusterState } from '../record/cluster-state.ts'
 import type { ClickChange, ClickContext, Statement } from './statement.ts'
-import { countReadyPods, findReplicaSets, getRootId, listPodsOf } from '../record/cluster-state.ts'
+import { countReadyPods, countReportedPods, findReplicaSets, getRootId, listPodsOf } from '../record/cluster-state.ts'
 import { isAutoscaled } from './describe-autoscaling.ts'
 import { createStatement, explainOnce } from './statement.ts'
 
@@ -141,6 +141,19 @@ function hasReplacedAllPods(id: string, { after, record }: ClickContext): boolea
   return hasNewTemplate && areAllNew && pods.length > 0 && pods.length === after.workloads[id]?.desired
 }
 
+const hasStaleStatus = (state: ClusterState, id: string) => countReportedPods(state, id) !== countReadyPods(state, id)
+
+/** Explains why a workload's status contradicts its pods, also beside a command that prints that status. */
+export function describeStaleStatuses({ after, record }: ClickContext): Statement[] {
+  if (record.shown.isIdle) return []
+
+  return Object.entries(after.workloads)
+    .filter(([id, { owner, kind }]) => !owner && !kind.endsWith('Job') && hasStaleStatus(after, id))
+    .map(([id, { kind, name, reportedReady }]) =>
+      createStatement(1, 'stale-status', { kind, name, reported: reportedReady, ready: countReadyPods(after, id) }),
+    )
+}
+
 /** How the workloads that the command affected stand at its end. */
 export function describeOutcome(context: ClickContext): Statement[] {
   const { after, record } = context
@@ -150,7 +163,7 @@ export function describeOutcome(context: ClickContext): Statement[] {
     .map(({ id }) => getRootId(after, (after.pods[id] ?? start.pods[id])?.owner ?? id))
   return [...new Set(affected)].flatMap((id): Statement[] => {
     const workload = after.workloads[id]
-    if (!workload || workload.kind.endsWith('Job')) return []
+    if (!workload || workload.kind.endsWith('Job') || hasStaleStatus(after, id)) return []
     const { kind, name, desired, image } = workload
     const ready = countReadyPods(after, id)
     const { current = '', old } = findReplicaSets(after, id)

@@ -12,7 +12,8 @@ const STEP_TOPICS: readonly Topic[] = ['limits', 'rollback']
 const RE_SUPERSEDED = /^(?:bind|bind-many|ready|more-ready|no-node|create-replicaset|scale-replicaset)$/
 const RE_REPORT =
   /^(?:(?:probe-)?(?:restart|unready)|initializing|cannot-start|(?:exit|fail)-[\w-]+|complete|unschedulable)$/
-const RE_OUTCOME = /^(?:tally|usage|usage-at-max|result|job-\w+|rollout-(?:complete|unfinished|paused)|then-fails)$/
+const RE_OUTCOME =
+  /^(?:tally|stale-status|usage|usage-at-max|result|job-\w+|rollout-(?:complete|unfinished|paused)|then-fails)$/
 /** The first match decides. Any other statement keeps its priority. */
 const PRIORITIES: readonly [key: RegExp, priority: number][] = [
   [/^(?:create|created|create-next|in-order|in-turns|rollout-(?:both|up|down))$/, 3],

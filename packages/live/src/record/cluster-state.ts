@@ -53,6 +53,8 @@ export interface WorkloadState {
   image: string
   /** Replicas, completions or nodes. A CronJob has none. */
   desired: number
+  /** The Ready pods according to its status, which only its controller updates. */
+  reportedReady: number
   /** Equal for a Deployment and its current ReplicaSet. */
   template: string
   /** Bounds of a rolling update, in pods. */
@@ -130,6 +132,10 @@ export interface ClusterState {
 
 const CONTROL_PLANE_SWITCHES = new Set(['controllers', 'scheduler', 'api-server'])
 
+export function listStoppedComponents({ switches }: ClusterState): string[] {
+  return [...CONTROL_PLANE_SWITCHES].filter(id => switches[id] === 'off')
+}
+
 /** Lists the machines, including those whose Node is deleted, and the Nodes without one. */
 export function listNodeNames({ switches, nodes }: ClusterState): string[] {
   const machines = Object.keys(switches).filter(id => !CONTROL_PLANE_SWITCHES.has(id))
@@ -149,6 +155,11 @@ export function listPodsOf(state: ClusterState, id: string): PodState[] {
 
 export function countReadyPods(state: ClusterState, id: string): number {
   return listPodsOf(state, id).filter(({ status }) => status === 'ready').length
+}
+
+/** What the API server says. A running controller lags only for a moment, so that is ignored. */
+export function countReportedPods(state: ClusterState, id: string): number {
+  return state.switches.controllers === 'off' ? state.workloads[id]!.reportedReady : countReadyPods(state, id)
 }
 
 /** Splits a Deployment's ReplicaSets into the one with its template and the others. */

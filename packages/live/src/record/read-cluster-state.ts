@@ -50,6 +50,8 @@ interface Workload extends KubernetesObject {
   }
   status?: {
     desiredNumberScheduled?: number
+    readyReplicas?: number
+    numberReady?: number
     succeeded?: number
     conditions?: { type: string; status: string; reason?: string }[]
   }
@@ -105,6 +107,7 @@ function readWorkload(kind: string, workload: Workload): WorkloadState {
     owner: getController(workload)?.uid,
     image: template?.spec.containers[0]?.image ?? '',
     desired: spec.replicas ?? spec.completions ?? status?.desiredNumberScheduled ?? Number(kind === 'Job'),
+    reportedReady: status?.readyReplicas ?? status?.numberReady ?? 0,
     template: JSON.stringify([labels, template?.metadata?.annotations ?? {}, template?.spec]),
     limits: readLimits(spec),
     isOrdered: spec.podManagementPolicy === 'OrderedReady',

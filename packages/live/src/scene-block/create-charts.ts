@@ -5,7 +5,13 @@ import type { ClusterState, PodState, PodStatus } from '../record/cluster-state.
 import type { PlayedBlock, SceneStep } from './play-scene-block.ts'
 import type { PodGroups } from './pod-groups.ts'
 import { describeCpuUsage, describeDuration, describePercent, labelActor } from '../narrate/to-caption.ts'
-import { countReadyPods, findReplicaSets, getErrorRate, listNodeNames } from '../record/cluster-state.ts'
+import {
+  countReportedPods,
+  findReplicaSets,
+  getErrorRate,
+  listNodeNames,
+  listStoppedComponents,
+} from '../record/cluster-state.ts'
 import { formatOutput } from '../record/format-output.ts'
 import { findPodGroups } from './pod-groups.ts'
 import { hasLetter, mapLetters } from './pod-labels.ts'
@@ -49,6 +55,10 @@ const isDown = ({ node = '' }: PodState, { switches }: ClusterState) => switches
 const listEndpoints = ({ services }: ClusterState, name: string) =>
   Object.hasOwn(services, name) ? services[name]! : []
 
+/** The endpoints of the Service that is drawn. Without its controller, they can include pods that are gone. */
+const listDrawnEndpoints = ({ state, service = '' }: SceneStep) =>
+  state.endpoints ? Object.keys(state.endpoints) : listEndpoints(state, service)
+
 function countNamespaces({ steps }: PlayedBlock): number {
   const objects = steps.flatMap(({ state }) => [...Object.values(state.pods), ...Object.values(state.workloads)])
   return new Set(objects.map(({ namespace }) => namespace)).size
@@ -61,7 +71,10 @@ function formatName(
   return showsNamespaces ? `${namespace}/${name}` : name
 }
 
-function createPods({ state, service = '' }: SceneStep, { played, groups }: ChartContext): ChartPod[] {
+function createPods(step: SceneStep, { played, groups }: ChartContext): ChartPod[] {
+  const { state } = step
+  const endpoints = listDrawnEndpoints(step)
+
   return Object.entries(played.labels).flatMap(([id, { label, short }]): ChartPod[] => {
     const pod = state.pods[id]
     if (!pod) return []
@@ -69,7 +82,7 @@ function createPods({ state, service = '' }: SceneStep, { played, groups }: Char
     const isServed = state.endpoints?.[id]
     const appearance = isDown(pod, state) ? 'down' : APPEARANCES[pod.status]
     const visitors = isServed === undefined ? undefined : isServed ? 'served' : 'failing'
-    const isEndpoint = state.endpoints ? visitors !== undefined : listEndpoints(state, service).includes(id)
+    const isEndpoint = endpoints.includes(id)
     return [{ id, label, short, tag, colour, node: pod.node, appearance, visitors, isEndpoint }]
   })
 }
@@ -123,7 +136,7 @@ function createCards({ state, changed }: SceneStep, context: ChartContext, shows
       ? t('card.template', { image: image.replace(/.*\//, '') })
       : kind === 'Job'
         ? t('card.job', { state: isFailed ? 'failed' : 'other', succeeded, desired })
-        : (schedule ?? t('card.ready', { ready: countReadyPods(state, id), desired }))
+        : (schedule ?? t('card.ready', { ready: countReportedPods(state, id), desired }))
     const ownsChanged = !hasSetCards && changed.some(other => state.workloads[other]?.owner === id)
     const source = kind === 'Deployment' ? (findReplicaSets(state, id).current ?? groups.listSets(id).at(-1) ?? id) : id
     const group = hasSetCards ? undefined : groups.ofWorkload(source, image)
@@ -276,20 +289,16 @@ function createStrip(step: number, { played, t, translate }: ChartContext): Work
   }
 }
 
-function formatEndpoints(pods: readonly ChartPod[], { t }: ChartContext): string {
-  const labels = pods.map(({ label }) => label)
+function formatEndpoints(ids: readonly string[], { played, t }: ChartContext): string {
+  const labels = Object.entries(played.labels).flatMap(([id, { label }]) => (ids.includes(id) ? [label] : []))
   const isListed = labels.length > 0 && labels.length <= MAX_LISTED_ENDPOINTS && labels.join(' ').length <= 15
   return isListed ? labels.join(labels.join('').length > 4 ? ' ' : ' · ') : t('endpoints', { count: labels.length })
 }
 
 /** Names the objects that the picture has no place for, and a Service's pods. */
-function listWrittenObjects(
-  { state, written = [] }: SceneStep,
-  pods: readonly ChartPod[],
-  context: ChartContext,
-): WorkloadChart['legend'] {
+function listWrittenObjects({ state, written = [] }: SceneStep, context: ChartContext): WorkloadChart['legend'] {
   return written.map(({ kind, name }) => {
-    const endpoints = pods.filter(({ id }) => kind === 'Service' && listEndpoints(state, name).includes(id))
+    const endpoints = kind === 'Service' ? listEndpoints(state, name) : []
     const title = `${kind} ${name}`
     return {
       text:
@@ -348,7 +357,7 @@ export function createCharts(played: PlayedBlock, commands: readonly string[], t
     return {
       type: 'workloads',
       command: command && {
-        text: commands[command.index] ?? '',
+        text: step.sleep ? `sleep ${step.sleep}` : (commands[command.index] ?? ''),
         isNew: command.click === 1,
         elapsed:
           command.elapsed > MIN_ELAPSED_MS
@@ -359,16 +368,14 @@ export function createCharts(played: PlayedBlock, commands: readonly string[], t
       },
       actor: actor ? { name: translate(labelActor(actor)), program: getProgram(actor) } : undefined,
       labels: { apiServer: translate({ key: 'scene.board.name' }), pending: t('pending') },
+      ...(state.switches['api-server'] === 'off' && { isApiServerOff: true }),
       cards: [...cards, ...podCards],
       nodes: createNodes(state, context),
       pods,
       ...(Object.hasOwn(state.services, service) && {
         service: {
           name: `Service ${service}`,
-          endpoints: formatEndpoints(
-            pods.filter(pod => pod.isEndpoint),
-            context,
-          ),
+          endpoints: formatEndpoints(listDrawnEndpoints(step), context),
         },
       }),
       ...(state.endpoints && { figure: createFigure(index, pods, context) }),
@@ -379,11 +386,12 @@ export function createCharts(played: PlayedBlock, commands: readonly string[], t
           pods.filter(pod => output ?? (pod.appearance === 'down' || !podCards.some(({ id }) => id === pod.id))),
           context,
         ),
+        ...listStoppedComponents(state).map(component => ({ text: t('legend.stopped', { component }) })),
         ...listLoads(state, context),
         ...autoscalerCards
           .slice(room)
           .map(({ title, status }) => ({ text: t('named', { name: title, details: status }) })),
-        ...listWrittenObjects(step, pods, context),
+        ...listWrittenObjects(step, context),
         ...listNamespaces(state, pods, context),
       ],
     }

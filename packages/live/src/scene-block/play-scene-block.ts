@@ -34,6 +34,8 @@ export interface SceneStep {
   statements: Statement[]
   /** Undefined at the start. `click` counts from 1 to `total`, and `elapsed` is in ms from the command to the event. */
   command?: { index: number; click: number; total: number; elapsed: number; hasLateEnd: boolean }
+  /** The seconds of the `sleep` during which this happens, if the command before it has caused nothing. */
+  sleep?: number
   /** Who acts, by its name in the trace. */
   actor?: string
   /** The workloads and pods that the click changes. */
@@ -146,6 +148,7 @@ function createStep(context: ClickContext, scene: SceneContext): SceneStep & { e
     actor: isByUser ? 'kubectl' : findActor(context),
     service,
     changed: changes.filter(({ type }) => /^(?:workload|pod|autoscaler)-/.test(type)).map(({ id }) => id),
+    sleep: isFirst || record.hasActed ? undefined : record.command.seconds,
     output: isFirst && output ? { ...output, changed: scene.changed } : undefined,
     written: output && !output.isWarning ? undefined : listUnpicturedWrites(record, service),
   }

@@ -1,7 +1,7 @@
 /** Checks a caption's statements against the API objects of a replayed cluster, without the code that derived them. */
 import type { Simulation } from '#cluster/simulation'
-import type { PlayedBlock } from '../../src/scene-block/play-scene-block.ts'
 import type { Statement } from '../../src/narrate/statement.ts'
+import type { PlayedBlock } from '../../src/scene-block/play-scene-block.ts'
 import { resourceTypes } from '#cluster/apiserver'
 import { list } from '#cluster/simulation'
 import { runCurl } from '../../src/curl.ts'
@@ -75,6 +75,11 @@ export function isStatementTrue({ key, params }: Statement, clusters: ClickClust
     'tally': () =>
       listPods(now, p.name).filter(isReady).length === p.ready &&
       (object.spec.replicas ?? object.status.desiredNumberScheduled) === p.desired,
+    'stale-status': () =>
+      getSwitch('controllers') === 'off' &&
+      listPods(now, p.name).filter(isReady).length === p.ready &&
+      (object.status?.readyReplicas ?? object.status?.numberReady ?? 0) === p.reported,
+    'not-replaced': () => isDeleted() && everyPod((pod, old) => !getOwner(pod ?? old)),
     'create-object create-job': () => object && !oldObject,
     'create-workload': () => !oldObject && object.spec.replicas === p.desired,
     'update-object label-object': () => object.metadata.resourceVersion !== oldObject.metadata.resourceVersion,

@@ -49,6 +49,38 @@ it.each([[[]], [['sleep 0']]])('keeps the pods when the API server restarts, wit
   expect(text).toMatch(/The API server stops. The API server starts again.$/)
 })
 
+it('shows what the API server still says while the controllers are stopped', async () => {
+  const setup = ['visitors: web', 'begin:', `- ${CREATE} --replicas=2`, '- kubectl expose deployment web --port=80']
+  const { charts, text } = await play(...setup, '---', 'stop controllers', 'kubectl delete pod A', 'kubectl get deploy')
+
+  expect(charts.at(-1)).toMatchObject({
+    pods: [{ label: 'B' }],
+    service: { endpoints: 'A · B' },
+    cards: [{ status: '2/2 Ready' }],
+    legend: [{ text: 'controller manager: stopped' }],
+  })
+  expect(text).toMatch(/stopped, so Deployment web still reports 2 Ready pods instead of 1\.$/)
+  expect(text).not.toContain('1 of 2')
+})
+
+it('draws the API server as off until it starts again', async () => {
+  const { charts } = await play('stop api-server', 'start api-server')
+  expect(charts.map(chart => chart.isApiServerOff ?? false)).toEqual([false, true, false])
+})
+
+it('puts what happens after a read under the sleep that follows it', async () => {
+  const { charts } = await play('stop node-2', 'sleep 5', 'kubectl get nodes', 'sleep 90')
+  expect(charts.slice(1).map(({ command }) => command!.text)).toEqual(['stop node-2', 'kubectl get nodes', 'sleep 90'])
+})
+
+it.each([
+  ['kubectl drain node-1 --force', [`- ${CREATE}`]],
+  ['kubectl taint node node-1 a=b:NoExecute', []],
+])('says that only the pod without an owner is lost after %s', async (command, others) => {
+  const { text } = await play('nodes: 1', 'begin:', ...others, '- kubectl run solo --image=nginx', '---', command)
+  expect(text).toContain('. solo has no owner, so nothing replaces it.')
+})
+
 describe('a node that joins', () => {
   const node = {
     apiVersion: 'v1',

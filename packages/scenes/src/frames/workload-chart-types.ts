@@ -57,6 +57,7 @@ export interface WorkloadChart {
   command?: { text: string; isNew: boolean; elapsed?: string; output: readonly string[]; isError: boolean }
   actor?: { name: string; program: Writer }
   labels: Record<'apiServer' | 'pending', string>
+  isApiServerOff?: boolean
   cards: readonly ChartCard[]
   nodes: readonly ChartNode[]
   /** In order of creation. */

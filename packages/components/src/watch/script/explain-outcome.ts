@@ -31,7 +31,7 @@ interface LastStep {
 
 const REPLICA_SET_CONTROLLER = 'replicaset-controller'
 /** The kinds that the narrator follows. */
-const RE_NARRATED_KIND = /^(?:Pod|Node|Deployment|(?:Replica|Stateful|Daemon)Set|(?:Cron)?Job)$/
+const RE_NARRATED_KIND = /^(?:Pod|Node|Deployment|(?:Replica|Stateful|Daemon)Set|(?:Cron)?Job|HorizontalPodAutoscaler)$/
 /** What a step says about a selector or an obstacle matters more than a summary. */
 const RE_KEPT_KEY = /\.(?:left|entered|converted|unschedulable|rejected|replica-failure)$/
 /** A caption calls these commands by their verb. */
@@ -110,6 +110,8 @@ function explainEndpointChanges({ write, printer }: StepContext): Statement[] {
 function rankStatement(statement: Statement): Statement {
   const { key, params } = statement
   if (key.startsWith('placed')) return { ...statement, priority: Math.max(statement.priority, 1) }
+  // No card has room for its bounds and its target.
+  if (key === 'create-autoscaler') return { ...statement, priority: 0 }
   if (params.actor && params.pods) return { ...statement, priority: 1 }
 
   return params.actor === 'kubectl' ? { ...statement, priority: 2 } : statement
@@ -160,6 +162,15 @@ function summarizeWrite(context: StepContext, { statements: own, main }: LastSte
   const direct = context.write.revisions.filter(isDirect)
   const cause = told.length === 0 && direct.length > 0 ? [toStatement(2, explainWrite(context, direct))] : acts
   return { statements: [...cause, ...effects], revision: count?.revision }
+}
+
+/** No revision shows a load, so its own step has to name it. */
+export function explainLoad({ write: { record }, printer }: StepContext): Statement[] {
+  if (!record.facts.some(({ type }) => type === 'load-set')) return []
+
+  const states = { before: record.states[0], after: record.states.at(-1)! }
+  const statements = narrate({ record, ...states, getLabel: () => MASK, isPublic: printer.isPublicWord })
+  return statements.filter(({ key }) => key.startsWith('load'))
 }
 
 export function explainOutcome(context: StepContext, step: LastStep): Outcome {

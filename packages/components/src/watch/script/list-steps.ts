@@ -6,7 +6,7 @@ import type { StepContext } from './print-objects.ts'
 import type { SelectedStep } from './select-columns.ts'
 import { toCaption } from '#live/narrate'
 import { chooseSteps } from './choose-steps.ts'
-import { explainOutcome } from './explain-outcome.ts'
+import { explainLoad, explainOutcome } from './explain-outcome.ts'
 import { explainExpiry, explainRelist } from './explain-relist.ts'
 import { toStatement } from './sentences.ts'
 import {
@@ -57,11 +57,11 @@ function addOutcome(steps: WatchStep[]): WatchStep[] {
 export function listCommandSteps(context: StepContext): WatchStep[] {
   const { action, noRevision, watchers } = context.write
   const steps = chooseSteps(context).flatMap(step => listRevisionSteps(context, step))
-  const createStep = (topic: WatchStep['topic'], reasons: Phrase): WatchStep => {
-    return { context, topic, groups: [], main: [], statements: [toStatement(0, reasons)] }
+  const createStep = (topic: WatchStep['topic'], reasons: Phrase, causes: Statement[] = []): WatchStep => {
+    return { context, topic, groups: [], main: [], statements: [...causes, toStatement(0, reasons)] }
   }
 
-  if (action) steps.unshift(createStep('action', explainAction(action)))
+  if (action) steps.unshift(createStep('action', explainAction(action), explainLoad(context)))
   // A failure ends its command, whereas the cluster goes on after a read.
   if (noRevision?.isFailure) steps.push(createStep('no-revision', explainNoRevision(noRevision)))
   else if (noRevision) steps.unshift(createStep('no-revision', explainNoRevision(noRevision)))

@@ -164,7 +164,8 @@ function drawApiServer(
   { apiServer: box, isPortrait }: WorkloadLayout,
   charts: readonly WorkloadChart[],
 ): StagedPiece[] {
-  const colour = getColour('kube-apiserver')
+  const colour = chart.isApiServerOff ? red : getColour('kube-apiserver')
+  const style = chart.isApiServerOff ? { fill: paper, dash: '6 4.5' } : { fill: apiServerFill }
   const name = isPortrait ? [chart.labels.apiServer] : splitInTwoLines(chart.labels.apiServer)
   const inset = Math.max(...name.map(line => measureLabel(line, TITLE))) + 18
   const boxes = isPortrait
@@ -179,7 +180,7 @@ function drawApiServer(
       stage: 'command',
       box,
       shapes: [
-        fillBox({ ...box, x: box.x + 1, w: box.w - 2 }, { fill: apiServerFill, stroke: colour, width: 1.5 }),
+        fillBox({ ...box, x: box.x + 1, w: box.w - 2 }, { ...style, stroke: colour, width: 1.5 }),
         ...name.map((line, row) =>
           createLabel(box.x + 10, box.y + (isPortrait ? 23 : 29) + row * 21, line, { ...TITLE, fill: colour }),
         ),

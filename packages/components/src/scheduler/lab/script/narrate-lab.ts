@@ -22,7 +22,7 @@ export interface Narration {
 
 /** Scheduling fields, and Kubernetes' own words. */
 const PUBLIC_PARAMS = ['node', 'taints', 'labels', 'effect', 'kind', 'reason']
-const RE_RESULT = /^(?:budget|autoscale|rollout-complete|rollout-unfinished|then-fails)/
+const RE_RESULT = /^(?:budget|rollout-complete|rollout-unfinished|then-fails)/
 const RE_EVICTION = /^(?:evict|taint-evict|toleration)$/
 /** The command line or the picture says much of these, so they give way to what neither shows. */
 const REACTION_PRIORITIES: Readonly<Record<string, number>> = {
@@ -192,9 +192,10 @@ export function narrateOutcome(narration: Narration, pods: PodChanges, sentence:
   const loss = narrateLostNode(narration)
   if (loss.length > 0) return toCaption([...loss, summary])
 
+  const scalings = select(statements, /^autoscale/)
   const results = [...select(statements, /^cannot-start$/), ...select(statements, RE_RESULT)]
   const isSummary = last.chart.chosen !== undefined || change.obstacles.length > 0
-  if (results.length > 0) return toCaption([isSummary ? summary : short, ...results])
+  if (scalings.length + results.length > 0) return toCaption([...scalings, isSummary ? summary : short, ...results])
 
   const waiting = listWaiting(change, [last.attempt.subject, ...last.alike])
   if (waiting.length > 0) return toCaption([toStatement(0, sentence), ...waiting])

@@ -148,7 +148,7 @@ export default antfu(
       `${CLUSTER}/**`,
       'packages/kubernetes/src/scene-files/**',
       'packages/components/src/*.ts',
-      'packages/components/src/{commands,scheduler,watch}/**',
+      'packages/components/src/{scheduler,watch}/**',
       'packages/scenes/src/frames/**',
       'talk/scenes/**',
     ],

@@ -1,5 +1,6 @@
 /** The simulation engine, and functions that start and drive a whole cluster. */
 export { getMachineAddress, getPodCIDR } from './src/addresses.ts'
+export { listLoads, setLoad } from './src/apiserver/loads.ts'
 export type { CpuLoad } from './src/apiserver/request-context.ts'
 export type { ClusterOptions } from './src/cluster.ts'
 export {
@@ -18,7 +19,6 @@ export { connect } from './src/connection.ts'
 export { followLog } from './src/follow-log.ts'
 export type { HttpRequest, NetworkReply } from './src/http.ts'
 export { getResponseHeaders } from './src/http.ts'
-export { listLoads, setLoad } from './src/loads.ts'
 export type { TracedMessage } from './src/message-trace.ts'
 export { truncateTrace } from './src/message-trace.ts'
 export { nextRandom } from './src/random.ts'

@@ -1,8 +1,8 @@
 /** The recorder behind scene blocks, watches and labs. It loads kubectl, so import it on demand. */
 export { applyUnseen, runUnseen } from './src/record/apply-unseen.ts'
-export { addManifest } from './src/record/private-values.ts'
 export type { UnmodelledFeature } from './src/record/list-unmodelled.ts'
 export { listUnmodelled } from './src/record/list-unmodelled.ts'
+export { addManifest } from './src/record/private-values.ts'
 export { readListedCommand } from './src/record/read-commands.ts'
 export type { Recorder, RecorderOptions } from './src/record/recorder.ts'
 export { createRecorder, endSetup, recordCommand } from './src/record/recorder.ts'

@@ -40,7 +40,7 @@ const RE_SECRET_NAME =
 /** A URL's user, or a long word that mixes letters and digits. */
 const RE_SECRET_TEXT = /:\/\/[^\s/@]{1,200}@|(?=[a-z]{0,11}\d)(?=\d{0,11}[a-z])[a-z\d]{12}/i
 const RE_COUNT_OR_AGE = /^\d{1,3}[smhd]?$/
-const RE_FIELD_START = /^[\s"-]*([\w.-]+)"?(?:=|: +)/
+const RE_FIELD_START = /^[\s"-]*([\w.][\w.-]*)"?(?:=|: +)/
 const RE_MASK_RUN = /\*\*\*(?:[^\s\p{L}\p{N}*",]*\*\*\*)+/gu
 /** A shorter word is masked only where it is a whole word. */
 const MIN_SUBSTRING_LENGTH = 4

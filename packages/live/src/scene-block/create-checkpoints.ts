@@ -6,9 +6,9 @@ import { gzipSync } from 'node:zlib'
 import { serializeSimulation } from '#cluster/checkpoint'
 import { diffTerminalStates } from '#cluster/terminal'
 import { advanceRun, createForwardRun } from '../cluster-run.ts'
-import { getTerminalState, INITIAL_TERMINAL_STATE } from '../terminal-state.ts'
 import { readClusterState } from '../record/read-cluster-state.ts'
 import { startRecordedCluster } from '../record/start-cluster.ts'
+import { getTerminalState, INITIAL_TERMINAL_STATE } from '../terminal-state.ts'
 
 /** Yields the same run once per step, advanced to that step. */
 export function* replaySteps({ nodes, actions, times }: BlockReplay): Generator<ClusterRun> {

@@ -11,13 +11,13 @@ import { posix } from 'node:path'
 import { createMasker, filterFile, filterRequest } from '#cluster/privacy'
 import { list } from '#cluster/simulation'
 import { advanceRun, createForwardRun } from '../cluster-run.ts'
-import { replaySteps } from './create-checkpoints.ts'
-import { formatCommand } from '../record/public-view.ts'
 import { formatOutput } from '../record/format-output.ts'
-import { mapLetters } from './pod-labels.ts'
-import { createReplay } from './published-block.ts'
+import { formatCommand } from '../record/public-view.ts'
 import { readClusterState } from '../record/read-cluster-state.ts'
 import { startRecordedCluster } from '../record/start-cluster.ts'
+import { replaySteps } from './create-checkpoints.ts'
+import { mapLetters } from './pod-labels.ts'
+import { createReplay } from './published-block.ts'
 
 export interface FilteredReplay {
   replay: BlockReplay

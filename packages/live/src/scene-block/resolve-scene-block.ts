@@ -1,8 +1,8 @@
 import type { IllustrationContext } from '#cli/extension'
 import type { Illustration, IllustrationRequest, SceneScript } from '#compiler'
 import { ArticleError, SceneBlockError } from '#compiler'
-import { getBlockName } from './block-name.ts'
 import { formatCommand } from '../record/public-view.ts'
+import { getBlockName } from './block-name.ts'
 import { publishBlock } from './publish-block.ts'
 
 export interface ResolvedSceneBlock {

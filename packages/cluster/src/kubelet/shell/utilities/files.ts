@@ -138,7 +138,8 @@ function createAttributeUtility(program: string): ShellUtility {
   return (args, context) => {
     // The mode or owner comes first, and may start with a dash, as in `chmod -x`.
     const names = args.filter(arg => !/^-[Rcfhv-]+$/.test(arg)).slice(1)
-    return Number(names.filter(name => refuseWrite(context, name, `${program}: ${name}`)).length > 0)
+    const refusals = names.map(name => refuseWrite(context, name, `${program}: ${name}`))
+    return Number(refusals.some(Boolean))
   }
 }
 

@@ -1,7 +1,7 @@
+import type { Simulation } from '../simulation.ts'
 /** The demand for CPU on Deployments. It is the only source of the cluster's metrics. */
-import type { CpuLoad } from './apiserver/request-context.ts'
-import type { Simulation } from './simulation.ts'
-import { getApiServer } from './apiserver/server.ts'
+import type { CpuLoad } from './request-context.ts'
+import { getApiServer } from './server.ts'
 
 /** Lists the loads above zero. */
 export function listLoads(cluster: Simulation): readonly CpuLoad[] {

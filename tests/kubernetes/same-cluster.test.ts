@@ -1,5 +1,6 @@
 // @module-tag slow
 /** A scene block, a watch and a lab give the same commands the same meaning. */
+import type { ClusterState } from '#live/records'
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { parseSceneBlock } from '#compiler'
@@ -32,7 +33,7 @@ const COMMANDS = [
   'sleep 70',
 ]
 
-function summarize({ switches, nodes, workloads, pods }) {
+function summarize({ switches, nodes, workloads, pods }: ClusterState) {
   return {
     switches,
     nodes,
@@ -41,18 +42,18 @@ function summarize({ switches, nodes, workloads, pods }) {
   }
 }
 
-async function endAsBlock(nodes, commands) {
+async function endAsBlock(nodes: number, commands: string[]) {
   const { steps } = await playSceneBlock(parseSceneBlock(`nodes: ${nodes}\n---\n${commands.join('\n')}`))
-  return summarize(steps.at(-1).state)
+  return summarize(steps.at(-1)!.state)
 }
 
-async function endAsWatch(nodes, writes) {
-  const input = readWatchInput({ watchers: [{ name: 'audit' }], writes })
+async function endAsWatch(nodes: number, writes: string[]) {
+  const input = readWatchInput({ watchers: [{ name: 'audit' }], writes })!
   const recording = await recordWrites(input, startRecordedCluster({ nodes }))
-  return summarize(recording.at(-1).record.states.at(-1))
+  return summarize(recording.at(-1)!.record.states.at(-1)!)
 }
 
-async function endAsLab(count, commands) {
+async function endAsLab(count: number, commands: string[]) {
   const nodes = Array.from({ length: count }, (_, index) => ({ name: `node-${index + 1}`, cpu: 4, memory: '8Gi' }))
   return summarize((await recordLab(readLabInput({ nodes, commands }))).state)
 }

@@ -238,7 +238,7 @@ it.each([
 })
 
 it.each([
-  ['kubectl delete pod -l app=web', 'pod C, B, A: deleted'],
+  ['kubectl delete pod -l app=web', 'pod C, A, B: deleted'],
   ['kubectl delete node node-1', 'DELETED'],
   ['kubectl create cronjob c --image=busybox --schedule="* * * * *" -- date', 'ADDED'],
 ])('waits for the effect of %s', async (command, events) => {

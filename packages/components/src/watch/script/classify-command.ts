@@ -1,12 +1,9 @@
 /** Tells from a command's record what kind of step it gets besides its revisions. */
-import type { CommandRecord, CommandRequest, Revision, ShownOutcome } from '#live/records'
+import type { CommandRecord, Revision, ShownOutcome } from '#live/records'
 import type { WatchAction } from './recorded-write.ts'
 import { isKubectlWrite } from '../controls/is-kubectl-write.ts'
 
-const READ_VERBS = ['get', 'list', 'watch']
 const CONTAINER_ARGUMENTS = ' -- '
-
-const isWrite = ({ verb }: CommandRequest) => !READ_VERBS.includes(verb)
 
 export const isDirect = ({ request }: Revision): boolean => request.client === 'kubectl'
 
@@ -33,7 +30,7 @@ export function findAction(record: CommandRecord, previous?: CommandRecord): Wat
 
   if (requests.some(({ resource }) => resource === 'pods/exec'))
     return { verb: 'exec', target: shown.line.split(CONTAINER_ARGUMENTS).slice(1).join(CONTAINER_ARGUMENTS) }
-  return hasActed && !requests.some(isWrite) ? { verb: 'other', target: '' } : undefined
+  return hasActed && !shown.outcome.request ? { verb: 'other', target: '' } : undefined
 }
 
 /** For a command that is no action. Returns undefined if it has written something and succeeded, or needs no step. */

@@ -47,7 +47,7 @@ const JOB = {
 export const WATCH_EXAMPLES = {
   crashLoop: {
     watchers: watch('pods'),
-    writes: [`kubectl run crash --image=busybox -- sh -c 'sleep 5; exit 1'`, 'sleep 60'],
+    writes: [`kubectl run crash --image=busybox -- sh -c 'sleep 5; exit 1'`],
   },
   badImage: { watchers: watch('pods', 'deployments'), setup: [createWeb(2)], writes: [setImage('1.161')] },
   rollback: {

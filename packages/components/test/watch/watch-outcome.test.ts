@@ -11,7 +11,8 @@ import { WATCH_EXAMPLES } from './watch-examples.ts'
 type Example = keyof typeof WATCH_EXAMPLES
 
 const LAST_CAPTIONS: Record<Example, string> = {
-  crashLoop: 'The kubelet restarts the container in crash (restart 2). It exits again with code 1.',
+  crashLoop:
+    'kubectl creates pod crash. The kubelet restarts the container in crash (restart 2). It exits again with code 1.',
   badImage:
     'kubectl changes the pod template of Deployment web to nginx:1.161. C can’t start: ErrImagePull. The rollout is unfinished: 2 old pods are still Ready.',
   rollback:

@@ -65,7 +65,7 @@ export function diffStates(before: ClusterState, after: ClusterState): Change[] 
     add(id, {
       'pod-created': !old,
       'pod-bound': old && !old.node && pod.node,
-      'pod-restarted': old && pod.restarts > old.restarts,
+      'pod-restarted': pod.restarts > (old?.restarts ?? 0),
       'pod-released': old?.owner && !pod.owner,
       [`pod-${pod.status}`]: pod.status !== old?.status || (pod.status === 'crashed' && pod.restarts > old.restarts),
     })

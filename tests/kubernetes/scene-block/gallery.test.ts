@@ -116,3 +116,10 @@ it('plays the examples of each component and of a lab, without a warning', async
   )
   expect(examples.flatMap(({ frames }) => frames[0]!.warnings ?? [])).toEqual([])
 })
+
+it('cuts no word in the watches', async () => {
+  const watches = (await playComponentExamples(page)).filter(({ frames }) => frames[0]!.chart?.type === 'watch-panels')
+  const drawings = watches.flatMap(({ frames }) => drawScene(frames, createTranslator('en', readMessages('en'))))
+
+  expect(drawings.flatMap(({ parts }) => parts.flatMap(({ marks }) => marks.match(/\w…\S/g) ?? []))).toEqual([])
+})

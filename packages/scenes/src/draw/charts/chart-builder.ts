@@ -111,9 +111,16 @@ const BASELINE_OFFSET = 0.36
 const LABEL_PADDING = 3
 /** A truncated label keeps at least its first and last characters. */
 const MIN_KEPT_CHARACTERS = 2
+/** In px. */
+const ROUNDING_ERROR = 0.1
 
 export function measureLabel(text: string, { size = LABEL_SIZE, weight = 500, mono }: LabelStyle = {}): number {
   return mono ? text.length * size * MONO_ADVANCE : measureText(text, size, weight)
+}
+
+/** A box that was measured for its text can be a little narrower, because its sides are rounded. */
+function isTooWide(text: string, maxWidth: number, style: LabelStyle): boolean {
+  return measureLabel(text, style) > maxWidth + ROUNDING_ERROR
 }
 
 /** One line of text with its baseline at `y`. */
@@ -121,7 +128,7 @@ export function createLabel(x: number, y: number, text: string, labelStyle: Labe
   const { maxWidth = Infinity, ...rest } = labelStyle
   const style = { size: LABEL_SIZE, ...rest }
 
-  while (style.size > MIN_LABEL_SIZE && measureLabel(text, style) > maxWidth) style.size--
+  while (style.size > MIN_LABEL_SIZE && isTooWide(text, maxWidth, style)) style.size--
 
   return createText(round(x), round(y), truncateMiddle(text, maxWidth, style), style)
 }
@@ -132,7 +139,7 @@ function truncateMiddle(text: string, maxWidth: number, style: LabelStyle): stri
   // The ellipsis is wider than most characters, so it replaces at least two.
   let keptLength = text.length - 2
 
-  while (keptLength >= MIN_KEPT_CHARACTERS && measureLabel(truncated, style) > maxWidth) {
+  while (keptLength >= MIN_KEPT_CHARACTERS && isTooWide(truncated, maxWidth, style)) {
     const start = text.slice(0, Math.floor(keptLength / 2))
     const end = text.slice(-Math.ceil(keptLength / 2))
     truncated = `${start}…${end}`

@@ -203,7 +203,7 @@ export function explainOnlyFit({ caption, params }: Caption): Phrase | undefined
 
   const cause = params.cause as Phrase
   const key = NOTES_BY_CAUSE[cause.key]
-  return key ? { key: key, params: cause.params } : undefined
+  return key ? { key, params: cause.params } : undefined
 }
 
 /** The decision without its reasons, which are above the jars. */

@@ -39,6 +39,7 @@ export const TEST_PARTS: Record<string, string[]> = {
     'tests/e2e/guard.',
     'tests/e2e/hostile-articles.',
     'tests/e2e/privacy.',
+    'tests/talk/edited-versions.',
   ],
   'compiler': [
     'packages/compiler/',

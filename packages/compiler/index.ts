@@ -20,6 +20,8 @@ export type {
   DownloadLink,
   DownloadLookup,
   DrawnDiagram,
+  EditedSlide,
+  OmittedLines,
   PublishedFile,
   SlideLookup,
   TextLookup,

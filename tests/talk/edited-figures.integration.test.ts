@@ -35,7 +35,8 @@ function prepare(text: string, deck: DeckEntry = config.decks[0]!): Promise<Deck
   writeFileSync(entry, text)
 
   const source = { article, path: resolveProjectPath(article), config: { ...deck, slides } }
-  return prepareDeckReading({ ...source, entry, language }, { links: {} })
+  const edits = { text, omittedLines: [], slides: [] }
+  return prepareDeckReading({ ...source, entry, language, edits }, { links: {} })
 }
 
 function renderOutputs(prepared: DeckReading): Record<string, string> {
@@ -129,7 +130,7 @@ describe('edited figures', () => {
     expect(getSteps('map-etcd')[0]!.frame.wide).toContain('Cellar')
   })
 
-  it.each(['hub', 'apply-to-ready'])('keeps the figure of the article for %s, which has no visible slide', id => {
+  it.each(['hub', 'apply-to-ready'])('takes no figure for %s, which has no visible slide', id => {
     expect(getSteps(id)).toEqual(unmerged.context.pictures.get(id)!.steps)
   })
 

@@ -79,8 +79,6 @@ it('merges each save of the article into an edited deck', { timeout: 600_000 }, 
   writeFileSync(join(clone, 'slides.md'), deck.replace('routeAlias: hub', '$&\nhide: true').concat('\n# Mine\n'))
   const edited = run('packages/cli/src/podium.ts', 'check', '--lang', 'en', '--strict')
   expect(edited.status, edited.stderr).toBe(0)
-  expect(edited.stderr).toMatch(/slides\.md: note: the reading view and the handout keep .*\(hub\)/)
-  expect(edited.stderr).toMatch(/slides\.md: note: the reading view and the handout lack .*"Mine"/)
 
   const truncated = deck.slice(0, deck.lastIndexOf('---\nlayout: '))
   writeFileSync(join(clone, 'slides.md'), truncated)

@@ -68,9 +68,12 @@ export function createProjectCompiler(
   let fallback: string | undefined
 
   const getOutputPath = ({ config }: ProjectDeck) => getDeckOutputPath(config, options)
-  const listSources = ({ path }: ProjectDeck) =>
-    listFilesRecursively([...SOURCES, ...TOOLCHAIN_FILES, dirname(path)]).filter(
-      file => file === path || !articles.includes(file),
+  /** A version, such as the short one, is made from the committed deck too. */
+  const listOriginals = (deck: ProjectDeck) =>
+    [resolveProjectPath(deck.config.output)].filter(path => path !== getOutputPath(deck))
+  const listSources = (deck: ProjectDeck) =>
+    listFilesRecursively([...SOURCES, ...TOOLCHAIN_FILES, dirname(deck.path), ...listOriginals(deck)]).filter(
+      file => file === deck.path || !articles.includes(file),
     )
   const { short = false, minutes, downloadImages = false, allowLeaks = false } = options
   const variant = { short, minutes, downloadImages, allowLeaks } satisfies CacheKey<ProjectOptions, 'outDir'>
@@ -99,7 +102,7 @@ export function createProjectCompiler(
     const compiled = await writing
     const { warnings, errors, editedText } = compiled
     reportNotices([compiled])
-    checkedTexts.set(deck, editedText)
+    checkedTexts.set(deck, listOriginals(deck).length > 0 ? undefined : editedText)
 
     // The deck itself is still outdated.
     const isOutdated = compiled.entry !== output
@@ -132,6 +135,7 @@ export function createProjectCompiler(
     })
 
   const entry = getOutputPath(shown)
+  const originals = listOriginals(shown)
   let isFirst = true
   let isWarm = false
   const compile: CompileFunction = async (paths, again) => {
@@ -139,7 +143,8 @@ export function createProjectCompiler(
     const isChecked = () =>
       !(outcomes.get(shown) instanceof Error) && findEditedDeck(shown)?.text === checkedTexts.get(shown)
     if (paths.includes(entry) && !isChecked()) stale.add(shown)
-    const changed = paths.filter(path => path !== entry)
+    if (paths.some(path => originals.includes(path))) invalidate(shown)
+    const changed = paths.filter(path => path !== entry && !originals.includes(path))
 
     if (changed.some(path => !folders.has(dirname(path)))) compiler.restart()
     for (const deck of decks) {
@@ -155,8 +160,8 @@ export function createProjectCompiler(
     stale.delete(next)
     let cached = isFirst || next !== decks[0] ? readCachedWarnings(next) : undefined
     // A new clone has no cache, but its committed deck is up to date.
-    if (isFirst && !cached && !findEditedDeck(next) && isFreshCheckout([getOutputPath(next), ...listSources(next)]))
-      cached = []
+    const isEdited = findCommittedDeck(next)?.isEdited
+    if (isFirst && !cached && !isEdited && isFreshCheckout([getOutputPath(next), ...listSources(next)])) cached = []
     isFirst = false
     isWarm ||= !cached
     outcomes.set(next, cached ?? (await compileDeck(next).catch((error: Error) => error)))
@@ -164,5 +169,5 @@ export function createProjectCompiler(
     if (stale.size > 0) again()
     return warnings
   }
-  return { entry, compile, getFallback: () => fallback, watch: [...folders, ...SOURCES, entry], articles }
+  return { entry, compile, getFallback: () => fallback, watch: [...folders, ...SOURCES, ...originals, entry], articles }
 }

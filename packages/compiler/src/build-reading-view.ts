@@ -11,12 +11,14 @@ import { resolveCaptionTargets } from './transform/caption-targets.ts'
 import { trackPhotos } from './transform/images/track-photos.ts'
 import { joinCjkLines } from './transform/join-cjk-lines.ts'
 import { normalizeArticle } from './transform/normalize-article.ts'
+import { pruneArticle } from './transform/prune-article.ts'
+import { omitLines } from './transform/omit-lines.ts'
 
 export interface ReadingOptions
   extends
     Omit<HtmlRenderOptions, 'resolveAnchor'>,
     Pick<CompileOptions, 'file' | 'language' | 'deckConfig' | 'base' | 'diagrams'>,
-    Pick<CompileOptions, 'findImage' | 'findText'> {
+    Pick<CompileOptions, 'findImage' | 'findText' | 'omittedLines'> {
   /** The pictures and quizzes of an outline that cites the article. */
   outlinePassages?: readonly OutlinePassage[]
   /** Whether a command in a scene's `begin` may be published. Without it, none is. */
@@ -40,8 +42,8 @@ export function buildReadingView(source: string, options: ReadingOptions): Readi
 
   const photos = trackPhotos(findImage)
   const normalized = normalizeArticle(original, { language, findImage: photos.findImage, diagrams })
-  const adapted = adaptArticle(normalized, language, options)
-  const captioned = resolveCaptionTargets(adapted.article, adapted.deckConfig)
+  const adapted = adaptArticle(omitLines(normalized, options.omittedLines), language, options)
+  const captioned = resolveCaptionTargets(pruneArticle(adapted.article, adapted.deckConfig), adapted.deckConfig)
   const article = joinCjkLines(photos.addToDrawings(captioned, photos.listPaths(captioned)), language)
 
   return createReadingView(

@@ -1,11 +1,13 @@
 import type { Damage } from './merge/find-damage.ts'
-import type { ArticleSource } from './project-config.ts'
+import type { ArticleSource, Project } from './project-config.ts'
 import { existsSync, readFileSync } from 'node:fs'
 import { relative } from 'node:path'
+import process from 'node:process'
 import { projectRoot, resolveProjectPath } from '#base/paths'
 import { isEditedDeck } from './deck-checksum.ts'
 import { findChecksumDamage } from './merge/find-damage.ts'
 import { readMergeBase } from './merge/merge-base.ts'
+import { selectDecks } from './project-config.ts'
 
 /** A deck of the built-in project, such as slides.md. */
 export interface CommittedDeck {
@@ -37,4 +39,20 @@ export function findCommittedDeck({ path: article, config }: ArticleSource): Com
     isMergeable: readMergeBase(text) !== undefined,
     damage: findChecksumDamage(text),
   }
+}
+
+/**
+ * In a checkout, the built-in decks are updated in place, unless an option changes their content. The versions of an
+ * edited deck go beside it too, because its slides may refer to any file there.
+ */
+export function getOutputFolder(
+  project: Project,
+  { minutes, dark }: { minutes?: number; dark?: boolean },
+  fallback: string,
+): string {
+  const isCheckout = process.cwd() === projectRoot && !process.env.PODIUM_CACHE
+  if (!project.isBuiltIn || !isCheckout) return fallback
+
+  const isInPlace = minutes === undefined && !dark
+  return isInPlace || selectDecks(project).some(source => findCommittedDeck(source)?.isEdited) ? projectRoot : fallback
 }

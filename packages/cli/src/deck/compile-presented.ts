@@ -119,13 +119,13 @@ async function writeWithoutLeaks(
   const result = { dependencies, slidevRoots, errors, textSummary: [], warnings: [], notices: [] }
 
   const committed = findCommittedDeck(requested)
-  if (committed?.path !== output) {
+  if (!committed || (committed.path !== output && !committed.isEdited)) {
     await writeDecks([{ ...files, text: compiled.deck.text }])
     return { ...result, entry: output }
   }
 
   // With any other leak, every edit may repeat private text.
-  const keepsEdits = errors.every(({ code }) => code === 'hidden-words')
+  const keepsEdits = committed.path === output && errors.every(({ code }) => code === 'hidden-words')
   const applyEdits = keepsEdits ? mergeWithoutLeaks : applyRemovals
   const edited = safePart && (await tryDespiteMarkers(applyEdits(safePart, committed)))
   const text = edited ?? (await compileEmptyDeck(requested, output)).deck.text

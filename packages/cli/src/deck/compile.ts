@@ -15,7 +15,8 @@ import { assertCanOverwrite } from '../safe-write/overwrite.ts'
 import { resolveRealPath } from '../safe-write/real-path.ts'
 import { findCommittedDeck } from './committed-deck.ts'
 import { compareTranslations } from './compare-translations.ts'
-import { collectAssets, compileSources, listRenderProblems } from './compile-sources.ts'
+import { collectAssets, listRenderProblems } from './compile-sources.ts'
+import { compileVersion } from './compile-version.ts'
 import { createRootStubs } from './create-stubs.ts'
 import { collectProblems, listMessages, parseProblems } from './deck-problems.ts'
 import { drawEditedFences } from './draw-edited-fences.ts'
@@ -27,6 +28,7 @@ import { redrawChangedDiagrams } from './redraw-diagrams.ts'
 import { getDeckName, toSafeFileName } from './safe-file-name.ts'
 import { draftDeck } from './save-deck.ts'
 import { summarizeCodeFiles } from './summarize-code-files.ts'
+import { summarizeEditedDeck } from './summarize-edited-deck.ts'
 import { summarizeText } from './summarize-text.ts'
 import { DECK_FORMAT } from './write-decks.ts'
 
@@ -57,9 +59,9 @@ export async function compileArticle(input: string | ArticleSource, options: Art
   const isCheckout = isCommittedOutput || !process.env.PODIUM_CACHE
   const redrawn = committed && isCheckout && !check ? await redrawChangedDiagrams() : { problems: [], notices: [] }
 
-  const draft = await compileSources(loaded, output, { ...options, language })
+  const draft = await compileVersion(loaded, output, { ...options, language })
   const recompile = async () =>
-    compileSources(await loadDeckSources(requested, language), output, { ...options, language })
+    compileVersion(await loadDeckSources(requested, language), output, { ...options, language })
   // A request would reveal the URL of an image that may be private.
   const canDownload =
     options.downloadImages && listErrors(collectProblems(loaded, draft.deck, [], options), options).length === 0
@@ -73,11 +75,11 @@ export async function compileArticle(input: string | ArticleSource, options: Art
   const deckDraft = await draftDeck(compiled, files, options)
 
   const handWritten = new Map(lookups.customSlides.sources)
-  if (deckDraft.editedText) handWritten.set(output, deckDraft.editedText)
+  if (committed && deckDraft.edits) handWritten.set(committed.path, deckDraft.edits.text)
   const fences = await drawEditedFences(deckDraft.editedText, output, { check })
   const tagWarnings = await checkHandWrittenFiles(handWritten, {
     entry: output,
-    text: deckDraft.text,
+    text: deckDraft.editedText ?? deckDraft.text,
     language: deck.language,
     assets,
     slidevRoots: [...lookups.customSlides.roots],
@@ -100,7 +102,12 @@ export async function compileArticle(input: string | ArticleSource, options: Art
   // The warnings of a merge don't count, because only saving it resolves them.
   const isRejected =
     options.strict && isCommittedOutput && sourceProblems.some(({ severity }) => severity === 'warning')
-  const { editedText, fallback, problems: editProblems } = check || isRejected ? deckDraft : await deckDraft.save()
+  const {
+    editedText,
+    edits,
+    fallback,
+    problems: editProblems,
+  } = check || isRejected ? deckDraft : await deckDraft.save()
   const problems = escalateProblems(isRejected ? sourceProblems : [...sourceProblems, ...editProblems], options)
   // The deck may have been edited since the draft.
   if (!check) assertPublishable(problems, options)
@@ -116,6 +123,7 @@ export async function compileArticle(input: string | ArticleSource, options: Art
     slides: deck.slides.length,
     minutes: deck.minutes,
     duration: deck.duration,
+    ...(editedText && (await summarizeEditedDeck(editedText, output))),
     dialects: deck.dialects,
     textSummary: summarizeText(deck, sources, options),
     codeSummary: summarizeCodeFiles(deck, sources),
@@ -138,6 +146,7 @@ export async function compileArticle(input: string | ArticleSource, options: Art
     omitted: check ? listOmitted(deck, sources) : undefined,
     text: check ? deck.text : undefined,
     editedText,
+    edits,
     problems,
     warnings: listMessages(problems, 'warning'),
     notices: listMessages(problems, 'notice'),

@@ -1,4 +1,5 @@
 import type { DeckEntry } from '#compiler/config'
+import type { ArticleOptions } from './types.ts'
 import { existsSync } from 'node:fs'
 import { relative, resolve } from 'node:path'
 import process from 'node:process'
@@ -111,19 +112,14 @@ export async function resolveArticle(article: string): Promise<ArticleSource> {
   return { article, path: resolve(article), config: decks.find(deck => isSameFile(deck.article, article)) }
 }
 
+/** In Podium's own folder, every version has a name of its own, so that none replaces a committed deck. */
 export function getDeckOutputPath(
   { output }: DeckEntry,
-  { short, outDir }: { short?: boolean; outDir: string },
+  { outDir, short, minutes, headmatter }: Pick<ArticleOptions, 'outDir' | 'short' | 'minutes' | 'headmatter'>,
 ): string {
-  return resolve(outDir, short ? output.replace(/\.md$/, '.short.md') : output)
-}
+  const suffixes: (string | false | undefined)[] = [short && '.short']
+  if (resolve(outDir) === resolve(projectRoot))
+    suffixes.push(minutes !== undefined && `.${minutes}min`, headmatter?.colorSchema === 'dark' && '.dark')
 
-/** In a checkout, the built-in decks are updated in place, unless an option changes their content. */
-export function getOutputFolder(
-  { isBuiltIn }: Project,
-  { minutes, dark }: { minutes?: number; dark?: boolean },
-  fallback: string,
-): string {
-  const isCheckout = process.cwd() === projectRoot && !process.env.PODIUM_CACHE
-  return isBuiltIn && isCheckout && minutes === undefined && !dark ? projectRoot : fallback
+  return resolve(outDir, output.replace(/(?=\.md$)/, suffixes.filter(Boolean).join('')))
 }

@@ -2,7 +2,7 @@
 import type { Problem } from '../log/format-problems.ts'
 import type { CommittedDeck } from './committed-deck.ts'
 import type { CompiledSources } from './compile-sources.ts'
-import type { HiddenText } from './merge/hidden-text.ts'
+import type { DeckEdits } from './merge/describe-edits.ts'
 import type { GeneratedDeck, MergedDeck } from './merge/merge-decks.ts'
 import type { ArticleOptions } from './types.ts'
 import type { DeckFiles } from './write-decks.ts'
@@ -11,22 +11,19 @@ import { writeFile } from 'node:fs/promises'
 import { basename, relative } from 'node:path'
 import { UserError } from '#base/errors'
 import { projectRoot } from '#base/paths'
-import { ArticleError } from '#compiler'
 import { assertStillHidden } from '../migrations/assert-still-hidden.ts'
 import { writeAtomically } from '../safe-write/atomic-write.ts'
 import { assertCanOverwrite } from '../safe-write/overwrite.ts'
 import { normalizeDeck } from '../slidev/checksum-block.ts'
 import { findCommittedDeck, REGENERATE_HINT } from './committed-deck.ts'
-import { compactDeck } from './compact-deck.ts'
 import { addDeckChecksum } from './deck-checksum.ts'
 import { parseProblems } from './deck-problems.ts'
 import { findLostIllustration } from './find-lost-illustration.ts'
-import { compareReadingView } from './merge/compare-reading-view.ts'
-import { hashSections } from './merge/hash-sections.ts'
-import { listHiddenText } from './merge/hidden-text.ts'
+import { generateCommittedDeck, readHiddenText } from './generate-committed-deck.ts'
+import { describeEdits } from './merge/describe-edits.ts'
 import { hideRemovedSlides } from './merge/hide-removed-slides.ts'
 import { readMergeBase } from './merge/merge-base.ts'
-import { addPartChecksums, mergeDecks } from './merge/merge-decks.ts'
+import { addPartChecksums, assertUndamaged, mergeDecks } from './merge/merge-decks.ts'
 import { writeMergedDeck } from './merge/write-merged-deck.ts'
 import { DECK_FORMAT, writeDecks } from './write-decks.ts'
 
@@ -35,6 +32,7 @@ interface SavedDeck {
   text: string
   /** The file's text, if it keeps edits. */
   editedText?: string
+  edits?: DeckEdits
   /** The file that has the slides, if the deck itself had to stay as it was. */
   fallback?: string
   problems: Problem[]
@@ -56,34 +54,22 @@ function assertFresh(path: string, text: string): void {
     throw new UserError(`${relative(projectRoot, path)} is out of date. Run "npm run deck" and commit the result`)
 }
 
-function reportEdits({ file }: CommittedDeck, effect: string): Problem[] {
-  return parseProblems('warning', 'deck-edited', [`${file}: edited by hand, so ${effect}. ${REGENERATE_HINT}`])
-}
-
-/** Reports on an edited deck that stays as it is. */
-function reportKeptDeck(deck: CommittedDeck, generated: GeneratedDeck): Problem[] {
-  if (!deck.isMergeable) return reportEdits(deck, 'Podium uses it as it is and ignores changes to the article')
-  return compareReadingView(deck.text, generated.text, deck.file)
-}
-
-function readHiddenText({ sources, deck, lookups }: CompiledSources): HiddenText[] {
-  const included = lookups
-    .listDependencies()
-    .filter(path => path.endsWith('.md') && existsSync(path) && !lookups.customSlides.dependencies.has(path))
-    .map((path): [string, string] => [path, readFileSync(path, 'utf8')])
-  return listHiddenText(deck, [[sources.path, sources.source], ...included])
-}
-
-async function generateCommittedDeck(compiled: CompiledSources): Promise<GeneratedDeck> {
-  const { sources, deck, resolved } = compiled
-  const hidden = readHiddenText(compiled)
-  const text = await compactDeck(deck, sources.config!, resolved.comments)
-  return { text, hidden, sections: hashSections(readFileSync(sources.path, 'utf8')) }
+/** Describes a deck that stays as it is. */
+function describeKeptDeck(edited: CommittedDeck, generated: GeneratedDeck, { deck }: CompiledSources): SavedDeck {
+  const { file, text, isMergeable } = edited
+  const warning = `${file}: edited by hand, so Podium uses it as it is and ignores changes to the article. ${REGENERATE_HINT}`
+  return {
+    text: generated.text,
+    editedText: text,
+    edits: describeEdits(text, generated.text, deck, file),
+    problems: parseProblems('warning', 'deck-edited', isMergeable ? [] : [warning]),
+  }
 }
 
 function draftMergedDeck(
   { path, file, text: saved }: CommittedDeck,
   generated: GeneratedDeck,
+  { deck }: CompiledSources,
   files: DeckFiles,
   { check, isCommitted, allowLeaks }: ArticleOptions,
 ): DeckDraft {
@@ -94,11 +80,10 @@ function draftMergedDeck(
   function describe({ text, notices, warnings, leaks }: MergedDeck): SavedDeck {
     const problems = [
       ...parseProblems('notice', 'deck-edited', notices),
-      ...compareReadingView(text, generated.text, file),
       ...parseProblems('warning', 'deck-edited', warnings),
       ...parseProblems('warning', 'hidden-words', leaks),
     ]
-    return { text: generated.text, editedText: text, problems }
+    return { text: generated.text, editedText: text, edits: describeEdits(text, generated.text, deck, file), problems }
   }
 
   const draft = describe(merged)
@@ -116,23 +101,24 @@ async function draftInPlace(compiled: CompiledSources, files: DeckFiles, options
   const { check, isCommitted, edits = 'merge' } = options
   const isCommittedOutput = findCommittedDeck(compiled.sources)?.path === files.path
   const generated = isCommittedOutput ? await generateCommittedDeck(compiled) : undefined
-  const text = generated ? addPartChecksums(generated) : compiled.deck.text
+  const { version } = compiled
+  const text = generated ? addPartChecksums(generated) : (version ?? compiled.deck).text
 
   // Read again, because it may have been saved in the meantime.
   const committed = findCommittedDeck(compiled.sources)
   const edited = committed?.isEdited && edits !== 'replace' ? committed : undefined
-  if (generated && edited?.damage)
-    throw new ArticleError(edited.file, edited.damage.line, edited.damage.message, 'deck-edited')
-  if (generated && edited?.isMergeable && edits === 'merge') return draftMergedDeck(edited, generated, files, options)
+  if (generated && edited) assertUndamaged(edited.file, edited.damage)
+  if (generated && edited?.isMergeable && edits === 'merge')
+    return draftMergedDeck(edited, generated, compiled, files, options)
   if (check && isCommitted) assertFresh(files.path, text)
 
   if (generated && (edited || edits === 'keep')) {
-    const kept = { text, editedText: edited?.text, problems: edited ? reportKeptDeck(edited, generated) : [] }
+    const kept = edited ? describeKeptDeck(edited, generated, compiled) : { text, problems: [] }
     return { ...kept, save: async () => kept }
   }
 
-  const effect = 'this version of the talk is compiled from the article, without your edits'
-  const draft = { text, problems: edited ? reportEdits(edited, effect) : [] }
+  const problems = parseProblems('warning', 'hidden-words', version?.leaks ?? [])
+  const draft = { text, editedText: version?.text, edits: version?.edits, problems }
 
   async function save(): Promise<SavedDeck> {
     // An edit since the draft must be merged, not replaced.

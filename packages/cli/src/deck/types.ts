@@ -4,6 +4,7 @@ import type { SlideSummary, StandaloneOutline } from '#compiler/outline'
 import type { Problem } from '../log/format-problems.ts'
 import type { GateOptions } from '../log/publication-gate.ts'
 import type { OmittedEntry } from './list-omitted.ts'
+import type { DeckEdits } from './merge/describe-edits.ts'
 import type { ArticleSource } from './project-config.ts'
 import type { ArticleDiagrams } from './render-diagrams.ts'
 
@@ -49,8 +50,10 @@ export interface CompiledDeck extends ArticleSource, Pick<Deck, 'links' | 'linkT
   omitted?: OmittedEntry[]
   /** With `check`, which writes no file. */
   text?: string
-  /** The text of a committed deck that was edited by hand. */
+  /** The text of `entry`, if it is a committed deck that was edited by hand, or a version of one. */
   editedText?: string
+  /** What the reading view takes from those edits. */
+  edits?: DeckEdits
   /** The article that an outline cites. */
   citedArticle?: ArticleSource
   outline?: OutlineContent
@@ -64,7 +67,8 @@ export interface CompiledDeck extends ArticleSource, Pick<Deck, 'links' | 'linkT
   slidevRoots: string[]
 }
 
-export interface ArticleOptions extends GateOptions, Pick<CompileOptions, 'defaults' | 'findLink' | 'omittedLines'> {
+export interface ArticleOptions
+  extends GateOptions, Pick<CompileOptions, 'defaults' | 'editedSlides' | 'findLink' | 'omittedLines'> {
   /** Folder for the deck and its images. */
   outDir: string
   /** File name of the deck. Defaults to the article's, without the characters that Slidev can't load. */

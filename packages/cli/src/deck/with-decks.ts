@@ -7,7 +7,7 @@ import { withPhase } from '../log/progress.ts'
 import { createDeckTmpdir } from '../safe-write/deck-tmpdir.ts'
 import { withTemporaryFolder } from '../safe-write/temporary-folder.ts'
 import { parseMinutes } from './parse-options.ts'
-import { getOutputFolder, loadProject, selectDecks } from './project-config.ts'
+import { loadProject, selectDecks } from './project-config.ts'
 
 /** Options shared by the commands that consume decks. */
 export interface DeckSourceOptions {
@@ -96,6 +96,7 @@ async function compileDecks(source: DeckSourceOptions, outDir: string): Promise<
     return [deck]
   }
 
+  const { getOutputFolder } = await import('./committed-deck.ts')
   const project = await loadProject()
   const decks: CompiledDeck[] = []
   // Translations may have the same file name, so each deck gets its own folder.

@@ -15,7 +15,7 @@ import {
 import { assertCanOverwrite } from '../safe-write/overwrite.ts'
 import { resolveRealPath, statEntry } from '../safe-write/real-path.ts'
 import { isCompactDeck } from '../slidev/restore-deck.ts'
-import { addDeckChecksum, hasDeckChecksum, isEditedDeck } from './deck-checksum.ts'
+import { addDeckChecksum, hasDeckChecksum, isEditedDeck, isUntouchedVersion } from './deck-checksum.ts'
 import { listStubChanges, removeStub } from './stub-changes.ts'
 
 export interface DeckFiles {
@@ -36,6 +36,7 @@ export const DECK_FORMAT: OutputFormat = {
   name: 'a deck',
   isGenerated(content) {
     const [, headmatter = ''] = /^\uFEFF?---\r?\n([\s\S]*?)\n---/.exec(content.toString()) ?? []
+    if (isUntouchedVersion(content.toString())) return true
     return [/^slides: \d+/m, /^totalMinutes: \d/m, /^titleTemplate: /m].every(key => key.test(headmatter))
   },
 }
@@ -98,7 +99,8 @@ function listChanges(deck: DeckFiles): Changes & { stale: string[] } {
   if (previous !== text) changes.files.push([path, Buffer.from(text)])
   // Earlier releases wrote the talk's decks without a checksum, so those may have been edited.
   const isUnknown = (content: string) => isCompactDeck(text) && !hasDeckChecksum(content)
-  if (previous && (isEditedDeck(previous) || isUnknown(previous))) changes.edited.push(path)
+  if (previous && !isUntouchedVersion(previous) && (isEditedDeck(previous) || isUnknown(previous)))
+    changes.edited.push(path)
   return { ...changes, stale }
 }
 

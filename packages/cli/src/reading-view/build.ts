@@ -1,6 +1,7 @@
 import type { Language } from '#client/translate'
 import type { ReadingOptions, ReadingView } from '#compiler'
 import type { StandaloneOutline } from '#compiler/outline'
+import type { SlideEdit } from '../deck/merge/describe-edits.ts'
 import type { ArticleSvgs } from './article-pictures.ts'
 import type { PageContext } from './page.ts'
 import type { DeckFigures } from './read-slide-figures.ts'
@@ -35,6 +36,8 @@ export interface ReadingViewOptions extends Omit<ReadingOptions, 'highlight' | '
   /** Set for an outline that is shown without its article. */
   standalone?: StandaloneOutline
   svgs?: ArticleSvgs
+  /** They change the article's text. */
+  slideEdits?: readonly SlideEdit[]
   /** They replace the article's diagrams and captions. */
   deckFigures?: DeckFigures
   /** Finds the files that the scenes of `outlinePassages` read. */
@@ -72,6 +75,7 @@ export async function prepareReading({
   source,
   standalone,
   svgs = {},
+  slideEdits,
   deckFigures,
   links,
   slideOf,
@@ -87,11 +91,13 @@ export async function prepareReading({
   const mayHaveScene = codeLanguages.length > 0 || options.outlinePassages?.some(passage => passage.config.scene)
   const isPublicCommand = mayHaveScene ? await extension.loadCommandCheck?.() : undefined
   const readingOptions = { ...options, ...createPictureLookup(svgs), highlight, isPublicCommand }
-  const article = standalone
+  const written = standalone
     ? buildStandaloneReading(standalone, readingOptions)
     : buildReadingView(source, readingOptions)
   highlight.dispose()
 
+  // Only an edited deck needs Vue's parser.
+  const article = slideEdits ? (await import('./follow-edited-text.ts')).followEditedText(written, slideEdits) : written
   const passages = deckFigures ? followSlides(article, deckFigures) : article.passages
   const { reading, pictures: configured } = await loadConfigDiagrams({ ...article, passages }, deckFigures?.svgs)
   const language = resolveLanguage(reading.language)

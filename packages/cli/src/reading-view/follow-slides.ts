@@ -1,4 +1,4 @@
-/** Gives each passage the diagrams and captions of its slide. One without a visible slide keeps the article's. */
+/** Gives each passage the diagrams and captions of its slide. One without a slide keeps the article's. */
 import type { ReadingPassage, ReadingView } from '#compiler'
 import type { DeckFigures, SlideDiagram, SlideFigures } from './read-slide-figures.ts'
 import { isDeepStrictEqual } from 'node:util'

@@ -4,7 +4,21 @@ const RE_TAG_OR_TEXT = /<(?:"[^"]*"|[^">])*>|[^<]+/g
 const RE_BLOCK_END = /<(?:\/(?:p|li|tr|pre|h\d|div)|br)>/g
 const RE_LABEL = /<text\b.*?<\/text>/gs
 const RE_LABEL_LINE = /^<tspan\b.* (?:x|y|dy)=/s
+const RE_ENTITY = /&(?:#(x[\da-f]+|\d+)|(amp|lt|gt|quot));/gi
+const RE_INLINE_TAG = /^<\/?(?:a|b|code|del|em|i|kbd|mark|s|span|strong|sub|sup)\b/
+const UNSHOWN_ELEMENTS = ['svg', 'annotation', 'rp', 'rt']
 const ENTITIES: Record<string, string> = { amp: '&', lt: '<', gt: '>', quot: '"' }
+
+/** A word, and its offsets in the HTML. */
+export interface HtmlWord {
+  text: string
+  start: number
+  end: number
+}
+
+function decodeEntity(entity: string, code?: string, name?: string): string {
+  return code ? String.fromCodePoint(Number(`0${code}`)) : (ENTITIES[name ?? ''] ?? entity)
+}
 
 /** Calls `replace` for each run of escaped text, and tells it whether the run is inside one of `elements`. */
 function replaceRuns(
@@ -32,15 +46,27 @@ export function extractHtmlText(html: string): string {
     .replace(/<pre[\s\S]*?<\/pre>|\n/g, match => (match === '\n' ? ' ' : match))
     .replace(RE_BLOCK_END, '$&\n')
     .replace(/<\/t[dh]>/g, '$& ')
-  return replaceRuns(separated, ['svg', 'annotation', 'rp', 'rt'], (text, isHidden) => (isHidden ? '' : text))
+  return replaceRuns(separated, UNSHOWN_ELEMENTS, (text, isHidden) => (isHidden ? '' : text))
     .replace(RE_TAG_OR_TEXT, piece => (piece.startsWith('<') ? '' : piece))
-    .replace(/&(?:#(x[\da-f]+|\d+)|(amp|lt|gt|quot));/gi, (entity, code?: string, name?: string) =>
-      code ? String.fromCodePoint(Number(`0${code}`)) : (ENTITIES[name ?? ''] ?? entity),
-    )
+    .replace(RE_ENTITY, decodeEntity)
     .split('\n')
     .map(line => line.replace(/[ \t]+/g, ' ').trim())
     .filter(Boolean)
     .join('\n')
+}
+
+/** Lists the visible words. One may span inline tags. */
+export function listHtmlWords(html: string): HtmlWord[] {
+  const visible = replaceRuns(html, UNSHOWN_ELEMENTS, (text, isHidden) => (isHidden ? ' '.repeat(text.length) : text))
+  const masked = visible.replace(RE_TAG_OR_TEXT, piece =>
+    piece.startsWith('<') ? (RE_INLINE_TAG.test(piece) ? '<' : ' ').repeat(piece.length) : piece,
+  )
+
+  return Array.from(masked.matchAll(/[^\s<]+(?:<+[^\s<]+)*/g), ({ 0: word, index }) => ({
+    text: word.replaceAll('<', '').replace(RE_ENTITY, decodeEntity),
+    start: index,
+    end: index + word.length,
+  }))
 }
 
 /** Returns the text of each SVG `<text>` element, without the parts that a drawing hides at this step. */

@@ -1,18 +1,17 @@
 import type { SlideInfo } from '@slidev/types'
 import type { BrandingConfig } from '#client/themes'
+import type { DeckEdits } from '../deck/merge/describe-edits.ts'
 import type { ArticleSource } from '../deck/project-config.ts'
 import type { OutlineContent } from '../deck/types.ts'
 import type { SiteLesson } from '../site/site.ts'
 import type { PreparedReading, ReadingViewOptions } from './build.ts'
 import type { SlideIndex } from './index-slides.ts'
 import type { DeckFigures } from './read-slide-figures.ts'
-import { readFile } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import { listPhotoUrls } from '#client/pictures'
 import { collectAssetRequests } from '#compiler'
 import { EMPTY_ARTICLE } from '#compiler/outline'
 import { loadBaseArticle } from '../deck/base-article.ts'
-import { isEditedDeck } from '../deck/deck-checksum.ts'
 import { createImageLookup } from '../deck/image-lookup.ts'
 import { createTextLookup } from '../deck/include-lookup.ts'
 import { readMergeBase } from '../deck/merge/merge-base.ts'
@@ -36,6 +35,7 @@ export interface ReadableDeck extends Partial<ArticleSource>, Pick<ReadingViewOp
   /** The article that an outline cites. */
   citedArticle?: ArticleSource
   outline?: OutlineContent
+  edits?: DeckEdits
   lesson?: SiteLesson
 }
 
@@ -49,20 +49,20 @@ export interface DeckReading extends PreparedReading {
 
 /** An unedited deck has the article's figures, and one that can't be merged may have older ones. */
 async function loadDeckFigures(
+  edits: DeckEdits | undefined,
   entry: string,
   language: string,
   includePortrait: boolean,
 ): Promise<DeckFigures | undefined> {
-  const text = await readFile(entry, 'utf8')
-  if (!readMergeBase(text) || !isEditedDeck(text)) return undefined
+  if (!edits || !readMergeBase(edits.text)) return undefined
 
   const { readSlideFigures } = await import('./read-slide-figures.ts')
-  return readSlideFigures(text, entry, { language, includePortrait })
+  return readSlideFigures(edits.text, entry, { language, includePortrait })
 }
 
 /** Compiles a deck's article for the reading view. Without `siteOptions`, the result is only for print. */
 export async function prepareDeckReading(
-  { entry, language: deckLanguage, citedArticle, outline, lesson, ...located }: ReadableDeck,
+  { entry, language: deckLanguage, citedArticle, outline, edits, lesson, ...located }: ReadableDeck,
   siteOptions?: Pick<ReadingViewOptions, 'links' | 'address'>,
 ): Promise<DeckReading> {
   const { article, path, config }: ArticleSource =
@@ -98,7 +98,9 @@ export async function prepareDeckReading(
     downloads: located.downloads,
     diagrams: drawn.diagrams,
     svgs: { diagrams: new Map([...diagrams, ...(added?.diagrams ?? [])]), drawings },
-    deckFigures: await loadDeckFigures(entry, language, siteOptions !== undefined),
+    omittedLines: edits?.omittedLines,
+    slideEdits: edits?.slides,
+    deckFigures: await loadDeckFigures(edits, entry, language, siteOptions !== undefined),
     outlinePassages: outline?.passages,
     findOutlineText: createTextLookup(located.path ?? path),
     isDark: deck[0]?.colorSchema === 'dark',

@@ -7,6 +7,7 @@ import type { SvgFrame } from './page-picture.ts'
 import { basename } from 'node:path'
 import { parseDocument } from 'yaml'
 import { parseCaptions } from '#client/pictures'
+import { getAddedSlideId } from '../deck/merge/describe-edits.ts'
 import { renderArticleDiagrams } from '../deck/render-diagrams.ts'
 import { extractTemplate } from '../deck/tags/extract-template.ts'
 import { parseTags } from '../deck/tags/parse-tags.ts'
@@ -113,7 +114,7 @@ export async function readSlideFigures(
 ): Promise<DeckFigures> {
   const deck = parseDeck(text, entry)
   const context = createFenceContext(deck[0]!.frontmatter, entry)
-  const visible = deck.filter(({ frontmatter: { routeAlias, hide, disabled } }) => routeAlias && !hide && !disabled)
+  const visible = deck.filter(({ frontmatter: { hide, disabled } }) => !hide && !disabled)
 
   const requests = visible.flatMap(slide => listEditedFences(slide, context))
   const drawn = await renderArticleDiagrams(requests, basename(entry), entry, entry, FALLBACK)
@@ -131,9 +132,9 @@ export async function readSlideFigures(
 
   const listAliases = createAliasLister(deck[0]!.frontmatter.moved)
   const slides = new Map<string, SlideFigures>()
-  for (const { frontmatter, content } of visible) {
+  for (const { frontmatter, content, start } of visible) {
     // A copy may have the same alias, which then opens the first slide.
-    const alias = String(frontmatter.routeAlias)
+    const alias = getAddedSlideId(frontmatter.routeAlias?.toString(), start + 1)
     if (slides.has(alias)) continue
 
     const markdown = replaceFences(content, fence => fence.prefix + formatTags(readPublicSource(fence, context)))

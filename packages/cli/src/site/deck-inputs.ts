@@ -71,7 +71,7 @@ export function listSaveTimes(deck: SiteDeck): (number | undefined)[] {
 }
 
 /** The hashes of the deck's sources and of its compiled files cover them. */
-type HashedField = 'entry' | 'text' | 'path' | 'dependencies' | 'outline' | 'downloads'
+type HashedField = 'entry' | 'text' | 'path' | 'dependencies' | 'outline' | 'edits' | 'downloads'
 
 function describeDeck(deck: SiteDeck): CacheKey<SiteDeck, HashedField> {
   const { article, config, lesson, language, title, pdf } = deck

@@ -1,4 +1,5 @@
 import type { DownloadLink } from '#compiler'
+import type { DeckEdits } from '../deck/merge/describe-edits.ts'
 import type { ArticleSource } from '../deck/project-config.ts'
 import type { OutlineContent } from '../deck/types.ts'
 import type { DeckPlayground } from '../extension.ts'
@@ -21,6 +22,7 @@ export interface SiteDeck extends DeckListing, Partial<ArticleSource> {
   /** The article that an outline cites. */
   citedArticle?: ArticleSource
   outline?: OutlineContent
+  edits?: DeckEdits
   /** Set to false to skip `slides.pdf` and the handouts. */
   pdf?: boolean
   /** The files that it was compiled from, besides its article. */

@@ -1,6 +1,7 @@
 /** The committed decks leave out what would clutter them or change with every new slide. This module puts it back. */
 import type { SlidevData, SourceSlideInfo } from '@slidev/types'
 import type { DeckConfig, DeckEntry } from '#compiler/config'
+import type { SlideTiming } from '#compiler/timing'
 import { readFile } from 'node:fs/promises'
 import { basename, dirname, resolve } from 'node:path'
 import { parseSync } from '@slidev/parser'
@@ -63,16 +64,24 @@ function restoreSlide({ frontmatter, title, content, note: written }: SourceSlid
   return lines.length > 0 ? `---\n${lines.join('\n')}\n---\n\n${body}\n` : `---\n\n${body}\n`
 }
 
-/** Returns the first line of each slide's notes. A hidden slide takes no time. */
-export async function listRunningTimes(slides: readonly Record<string, any>[]): Promise<string[]> {
-  if (slides.every(({ minutes }) => minutes === undefined)) return slides.map(() => '')
-  const { formatTiming, listTimings } = await import('#compiler/timing')
-  const timings = listTimings(
+/** Returns no times if the deck has none. A hidden slide takes no time. */
+export async function listSlideTimings(slides: readonly Record<string, any>[]): Promise<SlideTiming[]> {
+  if (slides.every(({ minutes }) => minutes === undefined)) return []
+  const { listTimings } = await import('#compiler/timing')
+  return listTimings(
     slides.map(({ minutes, layout, finalClaim, hide, disabled }) => ({
       minutes: hide || disabled ? 0 : typeof minutes === 'number' ? minutes : 1,
       isEnding: layout === 'end' || finalClaim === true,
     })),
   )
+}
+
+/** Returns the first line of each slide's notes. */
+export async function listRunningTimes(slides: readonly Record<string, any>[]): Promise<string[]> {
+  const timings = await listSlideTimings(slides)
+  if (timings.length === 0) return slides.map(() => '')
+
+  const { formatTiming } = await import('#compiler/timing')
   return timings.map(timing => (timing.duration ? formatTiming(timing, slides[0]!.lang ?? 'en') : ''))
 }
 

@@ -8,6 +8,7 @@ import { resolveLinks } from './links/resolve-links.ts'
 import { assignRouteAliases } from './links/route-aliases.ts'
 import { showLinkAddresses } from './links/show-link-addresses.ts'
 import { hyphenateAliases } from './migrations/hyphenate-aliases.ts'
+import { followEditedDeck } from './selection/follow-edited-deck.ts'
 import { selectShortVersion } from './selection/select-short-version.ts'
 import { trimToDuration } from './selection/trim-to-duration.ts'
 import { addDividers } from './slides/add-dividers.ts'
@@ -16,6 +17,8 @@ import { insertCustomSlides } from './slides/custom-slides.ts'
 import { estimateMinutes } from './slides/estimate-minutes.ts'
 import { finalizeSlides } from './slides/finalize-slides.ts'
 import { addItemClicks } from './slides/incremental-list-clicks.ts'
+import { markOwnSlides } from './slides/mark-own-slides.ts'
+import { applyLeadIns, checkLeadIns } from './slides/lead-ins.ts'
 import { addBlockClicks } from './slides/pauses.ts'
 import { removeMismatchedScripts } from './slides/remove-mismatched-scripts.ts'
 import { replaceBareHeadings } from './slides/replace-bare-headings.ts'
@@ -38,7 +41,10 @@ export const SLIDE_TRANSFORMS: readonly SlideTransform[] = [
   attachSlideDirectives,
   reserveFootnoteSpace,
   numberAliases,
+  checkLeadIns,
+  markOwnSlides,
   estimateMinutes,
+  followEditedDeck,
   trimToDuration,
   finalizeSlides,
   repeatLabelTitles,
@@ -58,6 +64,7 @@ export const SLIDE_TRANSFORMS: readonly SlideTransform[] = [
   replaceBareHeadings,
   hyphenateAliases,
   arrangeTitleSlides,
+  applyLeadIns,
   resolveLinks,
   reportNoteClicks,
 ]

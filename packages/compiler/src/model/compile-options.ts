@@ -41,6 +41,19 @@ export interface OmittedLines {
   last: number
 }
 
+/** A visible slide of a deck that was edited by hand. */
+export interface EditedSlide {
+  /** The route alias that the compiler gives it, or any unique one if it is added. */
+  alias: string
+  title: string
+  /** The article doesn't have it. */
+  isAdded: boolean
+  isEnding: boolean
+  /** Set if its time was edited. */
+  minutes?: number
+  short: boolean
+}
+
 export interface CompileOptions {
   /** The article's name in diagnostics and in each slide's `source`. */
   file: string
@@ -77,6 +90,8 @@ export interface CompileOptions {
   minutes?: number
   /** Counts a minute for each slide, as an outline does, instead of estimating its content. */
   hasFixedTimes?: boolean
+  /** Replaces the article's choice and order of slides. An added slide is empty in the result. */
+  editedSlides?: readonly EditedSlide[]
   /** Leaves out what starts on these lines of the file. See `findAffectedLines`. */
   omittedLines?: readonly OmittedLines[]
 }

@@ -1,16 +1,11 @@
 /** Applies what was taken out of a deck by hand, and nothing that was added, which may repeat private text. */
 import type { SlideVersions } from './match-slides.ts'
 import type { SplitSlide } from './slide-parts.ts'
-import { hideSplitSlide } from '../../migrations/hide-split-slide.ts'
-import { normalizeDeck } from '../../slidev/checksum-block.ts'
 import { listPublicTexts } from './find-exposing-slides.ts'
 import { listTerms } from './hidden-text.ts'
-import { matchSlides } from './match-slides.ts'
-import { readMergeBase } from './merge-base.ts'
-import { createMergeBase } from './merge-decks.ts'
 import { mergeSlide } from './merge-slide.ts'
+import { pairSlides } from './pair-slides.ts'
 import { addHideKey, joinDeck, NOTE, splitDeck } from './slide-parts.ts'
-import { splitEditedDeck } from './split-edited-deck.ts'
 
 /** The audience reads none of their words. */
 const UNSHOWN_PARTS = [NOTE, 'routeAlias', 'layout', 'class', 'transition', 'minutes', 'clicks', 'look']
@@ -38,15 +33,8 @@ function isRemoved(slide: SlideVersions): boolean {
  * @throws {ArticleError} if the edited deck can't be read
  */
 export function hideRemovedSlides(deck: string, compact: string, saved: string, file: string): string | undefined {
-  const generated = splitDeck(compact)
-  // Without checksums, every difference counts as an edit.
-  const base = readMergeBase(saved) ?? createMergeBase({ text: compact, hidden: [] })
-  const versions = hideSplitSlide(matchSlides(splitEditedDeck(normalizeDeck(saved), file), generated, base))
+  const isShown = pairSlides(saved, compact, file).map(slide => slide.generated && !isRemoved(slide))
+  if (!isShown.includes(true)) return undefined
 
-  const shown = new Set(versions.flatMap(slide => (slide.generated && !isRemoved(slide) ? slide.generated.line : [])))
-  if (shown.size === 0) return undefined
-
-  return joinDeck(
-    splitDeck(deck).map((slide, index) => (shown.has(generated[index]!.line) ? slide : addHideKey(slide))),
-  )
+  return joinDeck(splitDeck(deck).map((slide, index) => (isShown[index] ? slide : addHideKey(slide))))
 }

@@ -1,3 +1,4 @@
+import type { Damage } from './find-damage.ts'
 import type { HiddenText } from './hidden-text.ts'
 import type { SlideVersions } from './match-slides.ts'
 import type { MergeBase } from './merge-base.ts'
@@ -97,6 +98,10 @@ function listWarnings({ hasNewPicture, hasLostClicks, hasLostEdits, merged }: Sl
   return warnings
 }
 
+export function assertUndamaged(file: string, damage: Damage | undefined): void {
+  if (damage) throw new ArticleError(file, damage.line, damage.message, 'deck-edited')
+}
+
 export function hasLostEdits({ warnings }: MergedDeck): boolean {
   return warnings.some(warning => warning.endsWith(HIDING_REASON))
 }
@@ -115,8 +120,7 @@ export function mergeDecks(saved: string, generated: GeneratedDeck, file: string
   const generatedSlides = splitDeck(generated.text)
   const slides = hideSplitSlide(matchSlides(edited, generatedSlides, base))
 
-  const damage = findDamage(normalized, slides)
-  if (damage) throw new ArticleError(file, damage.line, damage.message, 'deck-edited')
+  assertUndamaged(file, findDamage(normalized, slides))
 
   const { texts } = createMergeBase(generated, generatedSlides)
   const { exposing, spared, recorded } = applyHiding(slides, generated.hidden, base, texts)

@@ -87,6 +87,11 @@ export function getPartText({ parts }: SplitSlide, name: string): string {
   return parts.get(name)?.text ?? ''
 }
 
+/** Returns the value of a front matter key. */
+export function getPartValue({ parts }: SplitSlide, key: string): unknown {
+  return JSON.parse(parts.get(key)?.value ?? '[]')[0] ?? undefined
+}
+
 function formatSlide({ parts }: SplitSlide): string {
   const keys = [...parts.keys()].filter(name => ![COMMENT, BODY, NOTE].includes(name))
   const yaml = [COMMENT, ...keys].flatMap(name => parts.get(name)?.text ?? [])

@@ -54,8 +54,9 @@ export function reportOmittedContent(
   context: TransformContext,
 ): void {
   const { article, structure, report, options } = context
-  // `--short`, `--minutes` and `slide: this, text` remove slides on request.
-  const isTrimmed = options.short || options.minutes !== undefined || article.slideDirectives.some(({ text }) => text)
+  // `--short`, `--minutes`, edits and `slide: this, text` remove slides on request.
+  const isVersion = options.short || options.minutes !== undefined || options.editedSlides
+  const isTrimmed = isVersion || article.slideDirectives.some(({ text }) => text)
   const slides = isTrimmed ? [...finalSlides, ...drafts] : finalSlides
   const warn = (line: number, what: string, fix: string) =>
     report.warn(line, `this ${what} is on no slide. ${fix}`, 'content-omitted')

@@ -38,7 +38,7 @@ export function resolveLinks(slides: Slide[], context: TransformContext): Slide[
 
     const anchor = node.url.startsWith('#') ? decodeUrl(node.url.slice(1)) : undefined
     const hasHeading = structure.sections.some(({ anchors }) => anchor && anchors.includes(anchor))
-    if (options.short && hasHeading) return node.children
+    if ((options.short || options.editedSlides) && hasHeading) return node.children
 
     const line = getStartLine(node, article)
     if (anchor && article.hiddenIds.has(anchor)) {

@@ -38,6 +38,8 @@ export interface Article {
   speakerNotes: RootContent[]
   /** Set if the article was joined from several files, which renumbers its lines. */
   locateLine?: (line: number) => SourceLocation
+  /** In a joined article, whether a line is in a section that the user added or replaced whole. */
+  isAddedLine?: (line: number) => boolean
 }
 
 /** A Markdown dialect that applies to an article. */

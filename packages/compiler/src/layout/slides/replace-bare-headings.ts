@@ -2,8 +2,8 @@ import type { Section } from '../../model/section.ts'
 import type { Slide } from '../../model/slide.ts'
 import type { TransformContext } from '../transform-context.ts'
 
-/** Options that don't need the heading's own slide. Every slide that is added to the talk inherits a clock. */
-const TIMING_OPTIONS = ['minutes', 'clock']
+/** Options that don't need the heading's own slide. Every slide that is added to the talk has the last two. */
+const TIMING_OPTIONS = ['minutes', 'clock', 'isOwn']
 
 /** A custom slide can't take over another slide's notes and options, or an outline's citations. */
 function hasAdditions({ config, directives = [], notes, mergedIds, isVerbatim = false }: Slide): boolean {

@@ -1,4 +1,3 @@
-import type { Article } from '../../model/article.ts'
 import type { Slide } from '../../model/slide.ts'
 import type { SlideTiming } from './running-times.ts'
 import { isEnding, LAYOUTS } from '../layouts/registry.ts'
@@ -11,7 +10,7 @@ export function isInAppendix(slides: Slide[], at: number): boolean {
 }
 
 /** A short time doesn't become none. */
-function roundToHalf(minutes: number): number {
+export function roundToHalf(minutes: number): number {
   return minutes > 0 ? Math.max(0.5, Math.round(minutes * 2) / 2) : 0
 }
 
@@ -33,14 +32,13 @@ export function getSlideMinutes(slide: Slide): number {
 }
 
 /** Gives each inserted slide the time at which the previous slide ends, so that the footer's timeline has no gap. */
-export function inheritClocks(slides: Slide[], { article }: { article: Article }): Slide[] {
-  const { file, locateLine } = article
-  if (!locateLine) return slides
+export function inheritClocks(slides: Slide[]): Slide[] {
   let clock: string | undefined
+
   return slides.map(slide => {
-    const isInserted = locateLine(slide.source.first).file === file
-    if (isInserted && slide.config.clock === undefined)
+    if (slide.config.isOwn && slide.config.clock === undefined)
       return clock === undefined ? slide : { ...slide, config: { ...slide.config, clock } }
+
     clock = [slide.config.clock].flat().at(-1)
     return slide
   })

@@ -177,7 +177,7 @@ export function adaptArticle(own: Article, language: string, { base, deckConfig 
   const isGone = (id: string) => hiddenIds.has(id) && !sections.some(section => section.id === id)
   const visible = [basePreamble, preamble, ...title, ...parts.filter(part => !part.isHidden || part === closing)].map(
     (part): Part => {
-      if (part.article === own) return rewriteLinks(part, id => renamed.get(id) ?? id)
+      if (part.article === own) return { ...rewriteLinks(part, id => renamed.get(id) ?? id), isAdded: true }
       if (part !== closing || !closing.isHidden) return rewriteLinks(part, id => (isGone(id) ? undefined : id))
       // The default closing slide takes its place, so that the appendix remains one.
       const ends = hasOwnClosing ? [] : part.directives.filter(({ end }) => end)

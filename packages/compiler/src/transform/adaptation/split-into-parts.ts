@@ -19,6 +19,8 @@ export interface Part {
   /** Its extent in `article.text`. `end` is the start of the next part. */
   start: Place
   end: Place
+  /** The user added it, as opposed to changing a stock section. */
+  isAdded?: boolean
 }
 
 export interface NamedPart extends Part {
@@ -120,9 +122,12 @@ export function joinParts(parts: Part[], own: Article): Article {
     return moveBlocks(content, part)
   })
 
+  const findJoinedPart = (joinedLine: number) =>
+    parts.findLast(part => starts.get(part)!.line <= joinedLine - own.bodyLine + 1)
+
   function locateLine(joinedLine: number): SourceLocation {
     const inBody = joinedLine - own.bodyLine + 1
-    const part = parts.findLast(each => starts.get(each)!.line <= inBody)
+    const part = findJoinedPart(joinedLine)
     if (!part) return { file: own.file, line: joinedLine }
     const { file, bodyLine, lines } = part.article
     return { file, line: Math.min(lines, inBody - getShift(part).line + bodyLine - 1) }
@@ -146,6 +151,7 @@ export function joinParts(parts: Part[], own: Article): Article {
     slideDirectives: moveDirectives('slideDirectives'),
     report: { ...own.report, warn: reportTo('warn'), notify: reportTo('notify') },
     locateLine,
+    isAddedLine: joinedLine => findJoinedPart(joinedLine)?.isAdded === true,
   }
 }
 

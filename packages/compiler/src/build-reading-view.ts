@@ -18,7 +18,7 @@ export interface ReadingOptions
   extends
     Omit<HtmlRenderOptions, 'resolveAnchor'>,
     Pick<CompileOptions, 'file' | 'language' | 'deckConfig' | 'base' | 'diagrams'>,
-    Pick<CompileOptions, 'findImage' | 'findText' | 'omittedLines'> {
+    Pick<CompileOptions, 'findImage' | 'findBaseImage' | 'findText' | 'omittedLines'> {
   /** The pictures and quizzes of an outline that cites the article. */
   outlinePassages?: readonly OutlinePassage[]
   /** Whether a command in a scene's `begin` may be published. Without it, none is. */

@@ -15,12 +15,14 @@ import { reportTemplateVariables } from './output/report-template-variables.ts'
 import { reportInlineLimits } from './parse/markdown/inline-limits.ts'
 import { readArticle } from './parse/read-article.ts'
 import { guessLanguage } from './text/prose/guess-language.ts'
-import { adaptArticle, adaptIllustrations } from './transform/adaptation/adapt-article.ts'
+import { adaptArticle } from './transform/adaptation/adapt-article.ts'
+import { adaptIllustrations } from './transform/adaptation/adapt-illustrations.ts'
 import { resolveCaptionTargets } from './transform/caption-targets.ts'
 import { allowPhotos } from './transform/images/photo-lookup.ts'
 import { trackPhotos } from './transform/images/track-photos.ts'
 import { normalizeArticle } from './transform/normalize-article.ts'
 import { omitLines } from './transform/omit-lines.ts'
+import { pruneArticle } from './transform/prune-article.ts'
 
 /**
  * Compiles an article to a Slidev deck and verifies that Slidev parses it as intended.
@@ -67,7 +69,7 @@ export function compileWithHooks(source: string, options: CompileOptions, hooks:
   const adapted = adaptArticle(omitLines(normalized, options.omittedLines), language, options)
   const illustrations = adaptIllustrations(options.illustrations ?? new Map(), adapted.article, adapted.hiddenIds)
 
-  const captioned = resolveCaptionTargets(adapted.article, adapted.deckConfig)
+  const captioned = resolveCaptionTargets(pruneArticle(adapted.article, adapted.deckConfig), adapted.deckConfig)
   const photoPaths = photos.listPaths(captioned)
   const article = photos.addToDrawings(captioned, photoPaths)
   const context: DeckContext = { article, language, deckConfig: adapted.deckConfig, illustrations }

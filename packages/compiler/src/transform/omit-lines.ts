@@ -1,6 +1,7 @@
 import type { RootContent } from 'mdast'
 import type { Article } from '../model/article.ts'
 import type { OmittedLines } from '../model/compile-options.ts'
+import { getHeadingId } from '../model/headings.ts'
 import { getStartLine } from '../model/nodes.ts'
 
 /** Takes a normalized article. Removing lines any earlier could remove a marker that hides other text. */
@@ -19,8 +20,12 @@ export function omitLines(article: Article, ranges: readonly OmittedLines[] = []
     })
   }
 
+  const omittedIds = article.tree.children.flatMap(block =>
+    block.type === 'heading' && isOmitted(getStartLine(block, article)) ? getHeadingId(block) : [],
+  )
   return {
     ...article,
+    hiddenIds: new Set([...article.hiddenIds, ...omittedIds]),
     tree: { ...article.tree, children: filterBlocks(article.tree.children) },
     directives: article.directives.filter(({ line }) => !isOmitted(line)),
     slideDirectives: article.slideDirectives.filter(({ line }) => !isOmitted(line)),

@@ -12,6 +12,14 @@ function hasHideMarker({ kind, text }: PublishedFile): boolean {
   )
 }
 
+/** The ID of the first slide of a `.slide.md` file. */
+export function getCustomSlideName(file: string): string {
+  return file
+    .split('/')
+    .at(-1)!
+    .replace(/\.slide\.md$/, '')
+}
+
 /** Inserts hand-written Slidev slides after the slide that has the `slide: file` directive. */
 export function insertCustomSlides(slides: Slide[], { article, report, options }: TransformContext): Slide[] {
   if (options.short) return slides
@@ -23,10 +31,7 @@ export function insertCustomSlides(slides: Slide[], { article, report, options }
       return all
     }
     const at = all.findLastIndex(({ layout, source }) => getRole({ layout }) !== 'ending' && source.first <= line)
-    const name = file
-      .split('/')
-      .at(-1)!
-      .replace(/\.slide\.md$/, '')
+    const name = getCustomSlideName(file)
     const { section } = all[at]!
     // A marker doesn't hide a custom slide, but its author may have meant that, so no other output gets its content.
     const slidesOnly = found.files?.some(hasHideMarker) || undefined

@@ -6,6 +6,7 @@ import { getSlideBlocks, isIllustrated } from '../../model/slide.ts'
 import { sum } from '../../model/sum.ts'
 import { findNodes, rewriteTree } from '../../model/tree.ts'
 import { removeClickMarkers } from '../../text/click-markers.ts'
+import { RE_ASIDE } from '../../text/lead-in-markers.ts'
 import { countWords } from '../../text/prose/terms.ts'
 import { listLeaves } from '../../text/prose/words.ts'
 import { getRole } from '../layouts/registry.ts'
@@ -15,9 +16,6 @@ export const WORDS_PER_MINUTE = 130
 const QUESTION_MINUTES = 0.5
 /** Nobody speaks while a picture moves, or while the audience takes it in. */
 const PICTURE_STEP_SECONDS = 4
-
-/** A stage direction or a caveat, in italics and parentheses: `*(…)*` or `(*…*)`. */
-const RE_ASIDE = /\*[(（][^*]*[)）]\p{P}?\*|[(（]\*[^*]*\*\p{P}?[)）]/gu
 
 function restoreAsterisks(node: Nodes): Text[] | undefined {
   return node.type === 'emphasis' ? [createText(`*${toPlainText(node)}*`)] : undefined

@@ -47,6 +47,7 @@ const SIMPLIFICATIONS: ((jar: Jar) => Jar)[] = [
   jar => ({ ...jar, lids: jar.lids?.slice(-1), pods: jar.pods.filter(({ state }) => state !== 'refused') }),
   jar => ({ ...jar, labels: [] }),
   jar => ({ ...jar, verdict: jar.verdict && { ...jar.verdict, texts: jar.verdict.texts.slice(-1) } }),
+  jar => ({ ...jar, lids: jar.lids?.filter(({ isOpen }) => !isOpen) }),
 ]
 
 /** A table says the same. */

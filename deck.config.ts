@@ -258,16 +258,16 @@ const slides: Record<string, SlideConfig> = {
   'sources-links': { minutes: 0.5 },
 }
 
-type StoryTime = [clock: string | string[], note?: SlideConfig['clockSays']]
+type StoryTime = [clock: string | string[], note?: SlideConfig['clockSays'], replays?: string]
 
-const SLOW_MOTION: StoryTime = ['18:00', { en: 'slow motion', fr: 'au ralenti' }]
+const SLOW_MOTION: StoryTime = ['18:00', { en: 'slow motion', fr: 'au ralenti' }, 'deployment-life']
 const BEFORE_BED = { en: 'before bed', fr: 'avant de dormir' }
 const OVER_BREAKFAST = { en: 'over breakfast', fr: 'au petit déjeuner' }
 
 /** The story's time in the footer, one per click if it changes. A note explains an unexpected time. */
 const times: Record<string, StoryTime> = {
   'who-gets-up': [['3:06', '3:07', '3:13']],
-  'four-words': ['18:00', { en: 'nine hours earlier', fr: 'neuf heures plus tôt' }],
+  'four-words': ['18:00', { en: 'nine hours earlier', fr: 'neuf heures plus tôt' }, 'who-gets-up'],
   'control-plane': ['18:00'],
   'two-doors': ['18:00'],
   'hub': ['18:00'],
@@ -293,16 +293,71 @@ const times: Record<string, StoryTime> = {
   'then-and-now': ['23:10', BEFORE_BED],
   'ovh-and-french-market': ['23:15', BEFORE_BED],
   'when-something-breaks': [['3:06', '3:07']],
-  'node-silent': [['3:06', '3:07', '3:07', '3:07', '3:07']],
+  'node-silent': [['3:06', '3:07', '3:07', '3:07', '3:07'], undefined, 'when-something-breaks'],
   'node-lost': [['3:10', '3:12', '3:12', '3:12', '3:13', '3:13']],
-  'who-got-up': [['3:07', '3:07', '3:13'], { en: 'replay', fr: 'récapitulatif' }],
+  'who-got-up': [['3:07', '3:07', '3:13'], { en: 'replay', fr: 'récapitulatif' }, 'node-lost'],
   'landscape': ['7:40', OVER_BREAKFAST],
   'exams': ['7:50', OVER_BREAKFAST],
   'end': ['8:00'],
 }
 
-for (const [id, [clock, clockSays]] of Object.entries(times))
-  Object.assign(slides[id]!, { clock, ...(clockSays && { clockSays }) })
+for (const [id, [clock, clockSays, replays]] of Object.entries(times))
+  Object.assign(slides[id]!, { clock, clockSays, replays })
+
+/**
+ * The order in which `--minutes` adds slides to the short version. A slide that isn't listed always stays. After a change,
+ * read the scripts of the versions of 20, 25 and 30 minutes.
+ */
+const importance = [
+  // The basic terms, and the rest of B's own story.
+  'four-words',
+  'when-something-breaks',
+  'the-thread',
+  'worker-node',
+  // The main idea, and the other components.
+  'hub',
+  'two-layers',
+  'control-loop',
+  'map-etcd',
+  'two-doors',
+  'cloud-tasks',
+  'lab-cluster',
+  'the-service',
+  'map-scheduler',
+  'map-solutions',
+  // Beyond the night.
+  'who-runs-what',
+  'landscape',
+  'exams',
+  'rolling-update',
+  'then-and-now',
+  'ovh-and-french-market',
+  'which-node',
+]
+
+/** The slides whose terms, clues or questions a script uses without explaining them. */
+const needs: Record<string, string[]> = {
+  'two-layers': ['hub', 'the-thread'],
+  'control-loop': ['two-layers'],
+  'which-node': ['map-scheduler', 'api-request'],
+  'worker-node': ['four-words'],
+  'the-service': ['lab-cluster'],
+  'rolling-update': ['four-words', 'the-thread'],
+  'cloud-tasks': ['two-doors', 'first-visit'],
+  'map-solutions': ['cloud-tasks'],
+  'who-runs-what': ['map-solutions'],
+  'then-and-now': ['who-runs-what'],
+  'ovh-and-french-market': ['then-and-now'],
+  'when-something-breaks': ['who-gets-up', 'api-request', 'scheduler-unschedulable'],
+  'node-lost': ['node-silent', 'api-request', 'scheduler-unschedulable'],
+  'who-got-up': ['who-gets-up', 'node-lost'],
+  'landscape': ['lab-cluster', 'worker-node'],
+  'exams': ['the-thread'],
+  'proxy-stops': ['old-rules'],
+}
+
+for (const [index, id] of importance.entries()) slides[id] = { ...slides[id], priority: index + 1 }
+for (const [id, needed] of Object.entries(needs)) slides[id] = { ...slides[id], needs: needed }
 
 /** `credit` appears on the cover and in the metadata. The original article's author didn't write this talk. */
 function createDeck(language: string, output: string, credit: string): DeckEntry {

@@ -9,6 +9,7 @@ import ReaderAnswer from '../packages/client/src/slide-viewer/ReaderAnswer.vue'
 import { useIsSlideActive, useNav, useSlideContext } from '../packages/client/src/slide/client.ts'
 import { getDeckLanguage } from '../packages/client/src/slide/deck-language.ts'
 import { findOnlyPrintedStep } from '../packages/client/src/slide/find-only-printed-step.ts'
+import { parseCaptions } from '../packages/client/src/slide/parse-captions.ts'
 import { printClicksBySlide } from '../packages/client/src/slide/print-clicks.ts'
 import { usePortrait } from '../packages/client/src/slide/usePortrait.ts'
 import { LiveCluster, PortraitCluster } from '../packages/live/src/ui/lazy-components.ts'
@@ -75,7 +76,11 @@ const { result, isPending } = useSimulatedScene<PlayedScene>(
 )
 const scene = computed(() => (result.value && 'player' in result.value ? result.value : undefined))
 const problem = computed(() => (result.value && 'problem' in result.value ? result.value : undefined))
-const drawings = computed(() => replaceCaptions((scene.value?.props.drawings ?? []) as StepDrawing[], props.captions))
+/** The slide's captions reword the steps as they are, whereas the prop may select other steps. */
+const stepCaptions = computed(() => props.captions ?? parseCaptions($frontmatter.captions))
+const drawings = computed(() =>
+  replaceCaptions((scene.value?.props.drawings ?? []) as StepDrawing[], stepCaptions.value),
+)
 useSceneWarnings(() => scene.value && { drawings: drawings.value, warnings: scene.value.warnings }, props)
 
 /**

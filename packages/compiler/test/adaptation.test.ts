@@ -140,12 +140,12 @@ describe('inserted sections', () => {
   })
 
   it('report problems on their own lines', () => {
-    const body = section('## A', 'gamma', '[Dead](#nowhere) link.') + section('## B {#beta}', 'alfa')
+    const body = section('## A', 'gamma', '[Dead](#nowhere) link.') + section('## B', 'alfa')
     expect(
       adapt('', body)
         .warnings.map(warning => warning.slice(0, 30))
         .sort(),
-    ).toEqual(['own.md:10: link to #nowhere le', 'own.md:12: id beta is used by ', 'own.md:14: slide: after: no se'])
+    ).toEqual(['own.md:10: link to #nowhere le', 'own.md:14: slide: after: no se'])
   })
 
   it('report the problems of a scene and of a long list item on their own lines', () => {

@@ -1,3 +1,5 @@
+import { toMinutesSinceNoon } from '#compiler/clock'
+
 /** A slide with a story time: a single one, or one per click. */
 export interface TimedSlide {
   clock?: string | string[]
@@ -7,12 +9,6 @@ export interface TimedSlide {
 export function getTimeAtClick(clock: string | string[], clicks: number): string {
   const times = [clock].flat()
   return times[Math.min(clicks, times.length - 1)]!
-}
-
-/** Counts from noon, because a story can continue past midnight. */
-export function toMinutesSinceNoon(time: string): number {
-  const [hours = 0, minutes = 0] = time.split(':').map(Number)
-  return ((hours + 12) % 24) * 60 + minutes
 }
 
 const getStartMinutes = ({ clock }: TimedSlide) =>

@@ -24,6 +24,8 @@ export interface Article {
   hiddenMacros: Macros
   /** The IDs of hidden headings, which the deck config and links may still name. */
   hiddenIds: Set<string>
+  /** The `{#id}`s among them that `slide: hide` removed. */
+  hiddenExplicitIds?: string[]
   /** Attempts to hide text, for the last check. Their lines are those of `file`, even in a joined article. */
   nearMisses: Leak[]
   /** Undefined without a bibliography. */

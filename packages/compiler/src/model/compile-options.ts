@@ -74,6 +74,8 @@ export interface CompileOptions {
   findFont?: FontLookup
   /** Loads included files. Without it, nothing is included. */
   findText?: TextLookup
+  /** Resolves the images of `base`, whose paths start at its own file. */
+  findBaseImage?: ImageLookup
   /** Loads hand-written slides. Without it, none are inserted. */
   findSlide?: SlideLookup
   /** Resolves links to other lessons of a course. Without it, only their text is kept. */
@@ -112,7 +114,7 @@ export interface TextLookup {
   hasProjectFile?: (name: string) => boolean
 }
 
-/** The article that `extends:` names. It has no images, and its slide options are those of the deck config. */
+/** The article that `extends:` names. Its slide options are those of the deck config. */
 export interface BaseArticle {
   source: string
   /** Its name in diagnostics and in its slides' `source`. */

@@ -316,9 +316,12 @@ async function createIllustration(slide: SlideConfig, language: Language): Promi
     const props = { name: slide.scene, input: slide.input, captions: slide.props?.captions }
     // Running the scene here reports invalid input at compile time. A question slide shows only the first step.
     const { captions, cues, cuesWithScript } = await summarizeSlide(slide.scene, slide.input, language)
+    const steps = { captions, cues, cuesWithScript, clicks: cues.length - 1 }
     return {
       markup: renderComponentTag('Scene', props),
-      ...(slide.layout === 'question' ? { cues: [] } : { captions, cues, cuesWithScript, clicks: cues.length - 1 }),
+      ...(slide.layout === 'question'
+        ? { cues: [] }
+        : { ...steps, captionCounts: [captions.length], limitsCaptions: true }),
       wide: true,
       speaks: true,
       props: { preload: false },

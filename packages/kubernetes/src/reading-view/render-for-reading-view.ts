@@ -134,12 +134,13 @@ async function renderScenes(
   const configs = [...passages.map(({ config }) => config), ...Object.values(deck?.slides ?? {})]
   const shown = new Map<string, PagePicture>()
 
-  for (const { id, config } of passages) {
+  for (const { id, config, captions } of passages) {
     const { slide, problem, locate } = await resolveSlideFiles(limitToOwnPart(config, configs), findText)
     if (problem) throw new UserError(`scene ${slide.scene}: ${locate(problem)}`)
 
     const embedded = await embedBlock(tryEmbedRecording(slide, findText), language, findText)
-    const picture = await renderScenePicture(embedded, { language, hasPlayground })
+    const props = { captions: embedded.props?.captions ?? captions ?? null }
+    const picture = await renderScenePicture({ ...embedded, props }, { language, hasPlayground })
     if (picture) shown.set(id, picture)
   }
   return shown

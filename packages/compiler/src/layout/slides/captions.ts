@@ -72,7 +72,7 @@ export function findCaptionList(
   for (const list of lists) {
     const reason = used
       ? 'this slide already has captions. Merge the lists'
-      : 'only a drawing right above, or a component or a diagram with "%% captions" in deck.config.ts, shows them. Move the list there, or remove the directive and any nested notes'
+      : 'only a scene, a drawing right above, or a component or a diagram with "%% captions" in deck.config.ts, shows them. Move the list there, or remove the directive and any nested notes'
     article.report.warn(
       getStartLine(list, article),
       `slide: captions has no effect: ${reason}`,

@@ -31,8 +31,7 @@ export function createIllustratedSlide(
     (block): block is List => block.type === 'list' && block.children.length === config.steps?.length,
   )
   const ownCues = cues ? ['', ...cues.children.map(item => toPlainText(item))] : undefined
-  const captionCues = captions && (ownCues ?? readCaptionCues(captions).slice(0, illustration.captionCounts?.[0]))
-  const nestedCues = captions && readNestedCues(captions).slice(0, illustration.captionCounts?.[0])
+  const captioned = captions && applyCaptions(captions, illustration)
   // A list of the steps is the article's text, so it moves below a script.
   const backgroundCues = ownCues?.map(cue => `\n\n${cue}`.trimEnd())
   // A question's choices appear below the illustration.
@@ -56,17 +55,37 @@ export function createIllustratedSlide(
         ...(hidesText ? excludeExcerpts(lead.shown) : []),
         ...replaced.map(toAltText),
       ]),
-      cues: captionCues ?? illustration.cues ?? ownCues ?? [],
-      cuesWithScript: illustration.cuesWithScript ?? backgroundCues ?? nestedCues,
+      cues: captioned ? (ownCues ?? captioned.cues) : (illustration.cues ?? ownCues ?? []),
+      cuesWithScript: backgroundCues ?? (captioned ?? illustration).cuesWithScript,
       illustrationClicks: illustration.clicks ?? config.steps?.length,
       props: {
         ...illustration.props,
         ...(config.lead === 'below' && { captioned: true }),
-        ...(captions && { captions: readCaptions(captions) }),
+        ...(captioned?.captions && { captions: captioned.captions }),
       },
     },
     span,
   )
+}
+
+/** Returns a slide's captions and cues. A scene has its own, and the list changes only those that it rewords. */
+function applyCaptions(
+  list: List,
+  illustration: Illustration,
+): Pick<Slide, 'cues' | 'cuesWithScript'> & { captions?: string[] } {
+  const { captions: defaults, cues = [], cuesWithScript = [], captionCounts: [count] = [] } = illustration
+  const written = readCaptions(list)
+  const nested = readNestedCues(list).slice(0, count)
+  if (!defaults) return { captions: written, cues: readCaptionCues(list).slice(0, count), cuesWithScript: nested }
+
+  const captions = defaults.map((caption, step) => written[step] || caption)
+  // What the scene simplifies is in `cuesWithScript`, and follows a blank line.
+  const withScript = defaults.map((_, step) => (nested[step] ?? '') + (cuesWithScript[step] ?? ''))
+  return {
+    captions: captions.some((caption, step) => caption !== defaults[step]) ? captions : undefined,
+    cues: cues.map((cue, step) => (nested[step] ? withScript[step]! : cue === defaults[step] ? captions[step]! : cue)),
+    cuesWithScript: withScript,
+  }
 }
 
 /** Converts an image that the illustration replaces to text for the notes. */

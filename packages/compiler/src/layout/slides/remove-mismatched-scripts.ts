@@ -9,8 +9,7 @@ import { countMarkedClicks } from './count-clicks.ts'
 
 function listPictureIds(slide: Slide): string[] {
   const { config } = slide
-  if (!isIllustrated(slide) || config.task !== undefined) return []
-  return config.scene === undefined ? listCaptionIds(config) : [`Scene/${config.scene}`]
+  return isIllustrated(slide) && config.task === undefined ? listCaptionIds(config) : []
 }
 
 function describeMismatch(pictureId: string, script: RootContent[], slide: Slide): string | undefined {

@@ -19,7 +19,7 @@ export function parseHideFlag(text: string): ParsedValue<true> {
 
 /** A flag that `for ID` may follow. The value is that ID. */
 export function parseCaptionTarget(text: string): ParsedValue<string | undefined> {
-  const [match, id] = /^for\b[ \t]*([\w/-]*)/.exec(text) ?? []
+  const [match, id] = /^for\b[ \t]*([\w./-]*)/.exec(text) ?? []
   if (!match) return { value: undefined, length: parseFlag(text).length }
 
   const { length } = match

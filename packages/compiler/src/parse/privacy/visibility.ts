@@ -3,7 +3,7 @@ import type { Nodes, RootContent } from 'mdast'
 import type { Article } from '../../model/article.ts'
 import type { SourceBlock } from './source-block.ts'
 import { SKIP, visit } from 'unist-util-visit'
-import { getHeadingId } from '../../model/headings.ts'
+import { getHeadingId, parseHeading } from '../../model/headings.ts'
 import { getStartLine } from '../../model/nodes.ts'
 import { findNodes, hasNode, isParent, rewriteTree } from '../../model/tree.ts'
 import { findFootnoteReferences } from '../resolve-references.ts'
@@ -19,7 +19,7 @@ import { HIDDEN_DEFINITION } from './unlink-hidden-definitions.ts'
 export function applyVisibility(
   blocks: SourceBlock[],
   article: Article,
-): Omit<SourceBlock, 'position'> & Pick<Article, 'nearMisses' | 'hiddenIds'> {
+): Omit<SourceBlock, 'position'> & Pick<Article, 'nearMisses' | 'hiddenIds' | 'hiddenExplicitIds'> {
   const hidden = findHiddenBlocks(blocks, article.report)
   const shown = blocks.filter(block => !hidden.has(block))
   reportMisplacedDirectives(shown, article.report)
@@ -33,6 +33,7 @@ export function applyVisibility(
   const isPublic = (index: number) => !hidden.has(blocks[index]!) && !visible[index]?.nodes[0]?.data?.private
 
   const removed = [...hidden].flatMap(({ nodes }) => nodes)
+  const hiddenHeadings = findNodes(removed, 'heading')
   const nodes = visible.flatMap(({ nodes }) => nodes).flatMap(hoistPrivateCode)
   const used = removeOrphanedFootnotes(nodes, removed.flatMap(findFootnoteReferences))
 
@@ -42,7 +43,8 @@ export function applyVisibility(
     slideDirectives: visible.flatMap(({ slideDirectives }) => slideDirectives),
     speakerNotes: visible.flatMap(({ speakerNotes }) => speakerNotes),
     nearMisses: filterPublicMisses(article, blocks, isPublic),
-    hiddenIds: new Set([...article.hiddenIds, ...findNodes(removed, 'heading').map(getHeadingId)]),
+    hiddenIds: new Set([...article.hiddenIds, ...hiddenHeadings.map(getHeadingId)]),
+    hiddenExplicitIds: hiddenHeadings.flatMap(heading => parseHeading(heading).id ?? []),
   }
 }
 

@@ -4,6 +4,8 @@ import type { Point } from 'unist'
 import type { Article, SourceLocation } from '../../model/article.ts'
 import type { Reporter } from '../../model/diagnostics.ts'
 import type { PositionedDirective } from '../../model/directive.ts'
+import GithubSlugger from 'github-slugger'
+import { createUniqueSlug, getSlugText, parseHeading } from '../../model/headings.ts'
 import { rewriteTree } from '../../model/tree.ts'
 
 /** A heading and everything up to the next one. */
@@ -21,12 +23,19 @@ export interface Part {
   end: Place
   /** The user added it, as opposed to changing a stock section. */
   isAdded?: boolean
+  /** The line of the user's heading that changes this stock part. Its problems are reported there. */
+  changedAt?: number
 }
 
 export interface NamedPart extends Part {
   id: string
   hadChildren: boolean
   isHidden?: boolean
+  isMoved?: boolean
+  /** For a stock section, the user's section that has its ID. */
+  changes?: NamedPart
+  /** For a section of the user's, the stock section that it changes. */
+  stock?: NamedPart
 }
 
 type Place = Required<Pick<Point, 'line' | 'offset'>>
@@ -67,6 +76,48 @@ export function splitIntoParts(article: Article): Part[] {
     for (const directive of article[key]) findPart(parts, directive.line - article.bodyLine + 1)[key].push(directive)
   }
   return parts
+}
+
+/** Splits an article into its sections. The first is `cover`, which is what precedes the first heading. */
+export function readSections(article: Article): NamedPart[] {
+  const slugger = new GithubSlugger()
+  const [preamble, ...parts] = splitIntoParts(article)
+  const sections = parts.map((part, index) => {
+    const id = createUniqueSlug(slugger, getSlugText(part.heading!), parseHeading(part.heading!).id)
+    return { ...part, id, hadChildren: (parts[index + 1]?.depth ?? 0) > part.depth }
+  })
+  return [{ ...preamble!, id: 'cover', depth: parts[0]?.depth ?? 0, hadChildren: false }, ...sections]
+}
+
+/** Splits a part below its heading. The second has all of its content. */
+export function splitAtHeading(part: Part): [heading: Part, content: Part] {
+  const last = part.heading?.position?.end
+  const start = last ? { line: last.line + 1, offset: Math.min(part.end.offset, (last.offset ?? 0) + 1) } : part.start
+  return [
+    { ...part, end: start, blocks: [], directives: [], slideDirectives: [] },
+    { ...part, start, heading: undefined },
+  ]
+}
+
+/** Splits a part at its first `slide: break`, if it has one. */
+export function splitAtBreak(part: Part): [Part] | [Part, Part] {
+  const opening = part.directives.find(directive => directive.break)
+  if (!opening) return [part]
+
+  const start = { line: opening.line - part.article.bodyLine + 1, offset: opening.offset }
+  const isAbove = ({ offset }: PositionedDirective) => offset < start.offset
+  const select = (isFirst: boolean) => ({
+    directives: part.directives.filter(directive => isAbove(directive) === isFirst),
+    slideDirectives: part.slideDirectives.filter(directive => isAbove(directive) === isFirst),
+  })
+
+  // A footnote stays with the block that refers to it.
+  const isBelow = ({ data, position }: RootContent) => !data?.footnote && (position?.start.offset ?? 0) >= start.offset
+  const count = part.blocks.some(isBelow) ? part.blocks.findIndex(isBelow) : part.blocks.length
+  return [
+    { ...part, ...select(true), blocks: part.blocks.slice(0, count), end: start },
+    { ...part, ...select(false), blocks: part.blocks.slice(count), start, heading: undefined },
+  ]
 }
 
 /**
@@ -137,7 +188,8 @@ export function joinParts(parts: Part[], own: Article): Article {
     (joinedLine, message, code, otherFile) => {
       if (otherFile) return own.report[method](joinedLine, message, code, otherFile)
 
-      const { file, line } = locateLine(joinedLine)
+      const changedAt = findJoinedPart(joinedLine)?.changedAt
+      const { file, line } = changedAt ? { file: own.file, line: changedAt } : locateLine(joinedLine)
       if (file === own.file) own.report[method](line, message, code)
       // The author can't act on a notice about the base article.
       else if (method === 'warn') own.report.warnings.push({ code, file, line, message })
@@ -158,6 +210,11 @@ export function joinParts(parts: Part[], own: Article): Article {
 export function listSubtree(section: NamedPart, parts: NamedPart[]): NamedPart[] {
   const index = parts.indexOf(section)
   return parts.slice(index, findSubtreeEnd(parts, index))
+}
+
+/** Returns the ID in a section's URL and in the deck config. */
+export function getSlideId(section: NamedPart): string {
+  return isClosing(section) ? 'end' : section.id
 }
 
 export function isClosing({ directives }: Part): boolean {

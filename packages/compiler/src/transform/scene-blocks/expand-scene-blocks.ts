@@ -23,7 +23,8 @@ function isSceneBlock(node: Nodes): node is Code {
 
 /** Whether a block can share its section with a scene. Its text then goes to the notes and the reading view. */
 function isText(block: RootContent): boolean {
-  return block.type === 'html' || block.data?.private === true || ['prose', 'aside'].includes(getBlockKind(block))
+  if (block.type === 'html' || block.data?.private || block.data?.isCaptions) return true
+  return ['prose', 'aside'].includes(getBlockKind(block))
 }
 
 /**

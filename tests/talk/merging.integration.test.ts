@@ -72,8 +72,11 @@ it('merges each save of the article into an edited deck', { timeout: 600_000 }, 
 
   const check = run('packages/cli/src/podium.ts', 'check', '--lang', 'en', '--strict')
   expect(check.status, check.stderr).toBe(0)
-  expect(check.stderr).toMatch(/\.fr\.md: note: it still shows what \S+\.en\.md hides: exams/)
-  expect(check.stderr).toMatch(/\.fr\.md: note: only \S+\.en\.md names an author/)
+  expect(check.stderr).not.toContain('.fr.md')
+
+  const french = run('packages/cli/src/podium.ts', 'check', '--lang', 'fr', '--strict')
+  expect(french.stderr).toMatch(/\.fr\.md: note: it still shows what \S+\.en\.md hides: exams/)
+  expect(french.stderr).toMatch(/\.fr\.md: note: only \S+\.en\.md names an author/)
 
   const deck = readText(clone, 'slides.md')
   writeFileSync(join(clone, 'slides.md'), deck.replace('routeAlias: hub', '$&\nhide: true').concat('\n# Mine\n'))

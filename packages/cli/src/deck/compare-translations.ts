@@ -45,18 +45,13 @@ function listOmissions(translation: Translation, other: Translation): string[] {
   return messages
 }
 
-/** Reports a hidden section or an author that only some languages of the talk have. */
-export async function compareTranslations(sources: ArticleSource[]): Promise<Problem[]> {
-  const translations = (await Promise.all(sources.map(readTranslation))).flat()
+/** Reports a hidden section or an author that another language of the talk has, and that `own` lacks. */
+export async function compareTranslations(own: ArticleSource, sources: ArticleSource[]): Promise<Problem[]> {
+  const [translation] = await readTranslation(own)
+  if (!translation) return []
 
-  return translations.flatMap(translation =>
-    translations
-      .flatMap(other => listOmissions(translation, other))
-      .map((message): Problem => ({
-        severity: 'notice',
-        code: 'translation-differs',
-        file: translation.article,
-        message,
-      })),
-  )
+  const others = (await Promise.all(sources.map(readTranslation))).flat()
+  return others
+    .flatMap(other => listOmissions(translation, other))
+    .map(message => ({ severity: 'notice', code: 'translation-differs', file: translation.article, message }))
 }

@@ -88,7 +88,7 @@ export async function compileArticle(input: string | ArticleSource, options: Art
   const assetWarnings = [
     ...tagWarnings,
     ...downloads.listProblems(),
-    ...(committed ? await compareTranslations(selectDecks((await loadBuiltInProject())!)) : []),
+    ...(committed ? await compareTranslations(requested, selectDecks((await loadBuiltInProject())!)) : []),
     ...parseProblems('warning', 'custom-slide', lookups.listSlideWarnings()),
     ...listRenderProblems({ resolved, drawn }),
     ...(await checkIllustratedSlides(deck, resolved)),

@@ -37,7 +37,7 @@ describe('the prebuilt renderer prints the same pages as Slidev', () => {
       const { text, refused } = await joinDecks(paths, outDir)
       expect(refused).toEqual([])
 
-      // The prebuilt renderer leaves an edited deck to Slidev.
+      // Slidev would scan a deck without a checksum for UnoCSS utilities.
       const entry = join(outDir, 'all.md')
       writeFileSync(entry, addDeckChecksum(text))
       await expectSamePages({ entry })

@@ -6,6 +6,7 @@ import type { MarkdownTransformer, ResolvedSlidevOptions, SlideInfo } from '@sli
 import type { PluginOption } from 'vite'
 import type { Component } from 'vue'
 import type { ZodType } from 'zod'
+import type { ComponentTag } from '#client/markdown'
 import type { StepPlayer, StepView } from '#client/pictures'
 import type { PrintDeck } from '#client/slidev'
 import type { Illustration, IllustrationRequest, ReadingView, Slide, TextLookup } from '#compiler'
@@ -140,6 +141,8 @@ export interface SlidevHooks {
 
 export interface PrintHooks {
   createVitePlugins: () => PluginOption[]
+  /** Whether the renderer has a tag's component, and draws it with these props as Slidev does. */
+  canDrawTag: (tag: ComponentTag) => boolean
   /** Returns the scenes that the tags in the markup play. */
   loadScenes: (markup: string, language?: string) => Promise<PrintDeck['scenes']>
 }

@@ -7,7 +7,7 @@ const toSet = (names: string) => new Set(names.split(/\s+/))
 const SLIDEV_KEYS = toSet(`clickAnimation clicks clicksStart disabled dragPos hide hideInToc lang layout level name
   preload routeAlias timesplit title transition zoom`)
 const LAYOUT_PROPS = toSet('background backgroundSize image layoutClass scale url')
-const PODIUM_KEYS =
+export const PODIUM_KEYS =
   toSet(`actor affiliations articleNotes authors bars blockClicks borrowedCaptions caption captioned captions
   cellOutput chapter clock clockSays closing closingSize codeFile codeSize columns coverImage credit date
   denseCode description footnoteHeight formulaScale framed gallery grid highlights itemClicks kicker kind missing nameSize night

@@ -1,4 +1,5 @@
 /** Renders the Markdown that the compiler emits to the same HTML as Slidev's plugins (@slidev/cli, node/syntax). */
+import type { Token } from 'markdown-exit'
 import type { highlightCode } from './highlight-code.ts'
 import katex from 'katex'
 import { createMarkdownExit } from 'markdown-exit'
@@ -11,13 +12,22 @@ md.linkify.set({ urlAuth: true })
 const renderFormula = (tex: string, displayMode: boolean) =>
   katex.renderToString(tex, { displayMode, throwOnError: false, strict: false })
 
+/** As in Slidev, `$5 and $10` is no formula. */
+const RE_FORMULA = /^\$\$ (.+?) \$\$|^\$(?![ \t])((?:\\.|[^\\$])+)(?<![ \t])\$(?!\d)/
+
 md.inline.ruler.after('escape', 'formula', (state, silent) => {
   if (state.src[state.pos] !== '$') return false
-  const [all, display, inline] = /^\$\$ (.+?) \$\$|^\$((?:\\.|[^\\$])+)\$/.exec(state.src.slice(state.pos)) ?? []
+  const [all, display, inline] = RE_FORMULA.exec(state.src.slice(state.pos)) ?? []
   if (!all) return false
-  if (!silent) state.push('html_inline', '', 0).content = renderFormula(display ?? inline!, display !== undefined)
+  if (!silent) state.push(display ? 'formula_in_line' : 'formula', '', 0).content = display ?? inline!
   state.pos += all.length
   return true
+})
+
+// The compiler escapes these in text. Where no rule reads one, it may start a footnote, a task, an alert or a snippet.
+md.inline.ruler.push('unknown_syntax', state => {
+  if ('[<$'.includes(state.src[state.pos]!)) state.env.hasUnknownSyntax = true
+  return false
 })
 
 /** Adds a rule for a block that is one line long. */
@@ -40,10 +50,20 @@ function addLineRule(name: string, pattern: RegExp, fill: (token: Record<string,
 }
 
 addLineRule('slot', /^::\s*([\w.\-:]+)\s*::\s*$/, (token, name) => (token.meta = name))
-addLineRule('display_formula', /^\$\$ (.+) \$\$$/, (token, tex) => {
-  token.type = 'html_block'
-  token.content = `<div class="slidev-katex-wrapper"><p>${renderFormula(tex, true)}</p></div>\n`
-})
+addLineRule('display_formula', /^\$\$ (.+) \$\$$/, (token, tex) => (token.content = tex))
+
+md.renderer.rules.formula = (tokens, index) => renderFormula(tokens[index]!.content, false)
+md.renderer.rules.formula_in_line = (tokens, index) => renderFormula(tokens[index]!.content, true)
+md.renderer.rules.display_formula = (tokens, index) =>
+  `<div class="slidev-katex-wrapper"><p>${renderFormula(tokens[index]!.content, true)}</p></div>\n`
+
+/** Parses a slide without rendering its formulas or code, which is slow. */
+export function parseMarkdown(content: string): { tokens: Token[]; hasUnknownSyntax: boolean } {
+  const env: { hasUnknownSyntax?: boolean; references?: object } = {}
+  const tokens = md.parse(content, env)
+  // To Slidev, the definition `[^1]: Text` is a footnote.
+  return { tokens, hasUnknownSyntax: env.hasUnknownSyntax === true || env.references !== undefined }
+}
 
 /** Renders a fence such as `ts {1|4-6}` or `ts {*}{lines:true,startLine:12}`. */
 async function renderFence(code: string, info: string, highlight: typeof highlightCode): Promise<string> {
@@ -66,8 +86,7 @@ function hyphenateAttributes(attributes: string): string {
 
 /** Returns HTML by slot name, with code highlighted. A component such as `<Scene />` becomes `<podium-Scene>`. */
 export async function renderSlots(content: string, highlight: typeof highlightCode): Promise<Record<string, string>> {
-  const env = {}
-  const tokens = md.parse(content, env)
+  const { tokens } = parseMarkdown(content)
   for (const token of tokens.filter(({ type }) => type === 'fence')) {
     token.type = 'html_block'
     token.content = await renderFence(token.content, token.info.trim(), highlight)
@@ -75,7 +94,7 @@ export async function renderSlots(content: string, highlight: typeof highlightCo
   const starts = tokens.flatMap(({ type }, at) => (type === 'slot' ? [at] : []))
   const parts: Record<string, string> = {}
   for (const [i, from] of [-1, ...starts].entries()) {
-    const html = await md.renderer.render(tokens.slice(from + 1, starts[i]), md.options, env)
+    const html = await md.renderer.render(tokens.slice(from + 1, starts[i]), md.options, {})
     parts[tokens[from]?.meta ?? 'default'] = html.replaceAll(
       RE_COMPONENT_TAG,
       (_, name: string, attributes: string) => `<podium-${name}${hyphenateAttributes(attributes)}></podium-${name}>`,

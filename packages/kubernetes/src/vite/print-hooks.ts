@@ -6,6 +6,8 @@ import { loadScene } from './load-scene.ts'
 import { findSceneRequests } from './scene-imports.ts'
 import { createYamlDataPlugin } from './yaml-data-plugin.ts'
 
+export { canDrawTag } from './can-draw-tag.ts'
+
 /** Modules that load only when a viewer interacts. They include the simulator, which would triple the build time. */
 const RE_INTERACTIVE =
   /\/packages\/live\/src\/ui\/|\/ExerciseOnSlide\.vue$|\/explain-node-choices\.ts$|^virtual:podium\/running/

@@ -3,14 +3,12 @@ import type { PrintServer } from '../../slidev/print-server.ts'
 import type { RendererVariant } from './prebuilt/build-renderer.ts'
 import type { PrintContent } from './prebuilt/serve-print-page.ts'
 import { AsyncResource } from 'node:async_hooks'
-import { readFile } from 'node:fs/promises'
 import { dirname, resolve } from 'node:path'
 import process from 'node:process'
 import pLimit from 'p-limit'
 import { rethrowUnlessSystemError, UserError } from '#base/errors'
 import { resolveProjectPath, toViteFsUrl } from '#base/paths'
 import { READERS_FILE, STATE_ATTRIBUTE } from '#client/slidev'
-import { isUneditedDeck } from '../../deck/write-decks.ts'
 import { withProgress } from '../../log/progress.ts'
 import { serveFolder } from '../../site/serve-folder.ts'
 import { getPrintInfo } from '../../slidev/print-info.ts'
@@ -51,11 +49,9 @@ function findRenderer(variant: RendererVariant): Promise<string | undefined> {
   return waitInTurn(build).catch(ignoreUnwritableCache)
 }
 
-/** Returns undefined if the deck has hand-written Vue, or if the renderer can't be cached. */
+/** Returns undefined if the deck needs Slidev, or if the renderer can't be cached. */
 async function startPrebuiltSource(entry: string): Promise<PrintSource | undefined> {
-  if (!isUneditedDeck(await readFile(entry))) return undefined
-  const slides = await readSlides(entry)
-  const deck = await createPrintDeck(slides, dirname(entry))
+  const deck = await createPrintDeck(await readSlides(entry), dirname(entry))
   if (!deck) return undefined
   const variant = deck.components.every(name => name === 'Diagram') ? 'core' : 'full'
   const folder = await findRenderer(variant)
@@ -63,7 +59,7 @@ async function startPrebuiltSource(entry: string): Promise<PrintSource | undefin
   const content = { json: JSON.stringify(deck), deckFolder: dirname(entry) }
   const { url, close } = await servePrintPage(folder, content)
   return {
-    ...getPrintInfo(slides),
+    ...getPrintInfo(deck.slides),
     renderer: 'prebuilt',
     errors: [],
     url: query => `${url}?${query}`,

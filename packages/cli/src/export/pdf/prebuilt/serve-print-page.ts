@@ -18,7 +18,7 @@ export interface PrintContent {
 }
 
 /** The folders next to a deck that hold its images and fonts. */
-const ASSET_FOLDERS = ['images', 'own']
+export const ASSET_FOLDERS = ['images', 'own']
 
 /** Hashes all that the page gets besides the renderer. */
 export function hashPrintPage({ json, deckFolder }: PrintContent): string {

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
@@ -21,15 +21,16 @@ it('the decks are up to date and the config names only existing headings, diagra
   expect(status).toBe(0)
 }, 120_000)
 
-it('--minutes says that it can’t shorten the talk, and leaves the committed decks alone', async () => {
+it('--minutes shortens the talk or fails, and leaves the committed decks alone', async () => {
   const before = readFileSync(join(root, 'slides.md'), 'utf8')
   await withTemporaryFolder(tmpdir(), async folder => {
-    const { status, stdout, stderr } = runDeck('--lang', 'en', '--minutes', '20', '--output', folder)
-    const [, minutes] = /note: the slides that can't be removed take (\S+) min, not 20\. Use --short/.exec(stderr) ?? []
-    expect(Number(minutes)).toBeGreaterThan(20)
-    // The notice rounds to half a minute, and the summary has seconds.
-    const [, whole, seconds = 0] = / slides, (\d+) min(?: (\d+) s)?/.exec(stdout) ?? []
-    expect(Math.abs(Number(whole) + Number(seconds) / 60 - Number(minutes))).toBeLessThanOrEqual(0.25)
+    const refused = runDeck('--lang', 'en', '--minutes', '10', '--output', folder)
+    expect(refused.stderr).toMatch(/error: the slides that must stay take 1\d min.*, more than 10 min\. .*#node-lost/)
+    expect(refused.status).toBe(1)
+    expect(readdirSync(folder)).toEqual([])
+
+    const { status, stdout } = runDeck('--lang', 'en', '--minutes', '20', '--output', folder)
+    expect(stdout).toMatch(/ slides, (?:19 min|20 min$)/m)
     expect(status).toBe(0)
   })
   expect(readFileSync(join(root, 'slides.md'), 'utf8')).toBe(before)

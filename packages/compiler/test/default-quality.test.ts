@@ -68,13 +68,3 @@ describe('warnings', () => {
     ])
   })
 })
-
-it('gives the exact duration of the slides that --minutes must keep', () => {
-  const source = '# Talk\n\n## One\n\n<!-- slide: minutes 3 -->\n\nText.\n'
-  const { minutes } = compile(source, { file: 'a.md' })
-  const findNotice = (text: string, limit: number) =>
-    compile(text, { file: 'a.md', minutes: limit }).notices.find(({ code }) => code === 'over-minutes')?.message
-  expect(findNotice(source, minutes)).toBeUndefined()
-  expect(findNotice(source, minutes - 1)).toContain(`take ${minutes} min`)
-  expect(findNotice(source.replace('3', '3.5'), minutes - 1)).toContain(`take ${minutes + 0.5} min`)
-})

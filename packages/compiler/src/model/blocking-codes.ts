@@ -16,9 +16,10 @@ const LEAK_CODES: ReadonlySet<string> = new Set<DiagnosticCode>([
   'unclosed-comment',
 ])
 
-/** A slide shows something that Podium knows to be wrong. It can be presented, but not published. */
+/** Podium knows that a slide or the deck's length is wrong. It can be presented, but not published. */
 const WRONG_RESULT_CODES: ReadonlySet<string> = new Set<DiagnosticCode>([
   'hidden-heading',
+  'over-minutes',
   'scene-not-modelled',
   'unverified',
 ])

@@ -70,7 +70,8 @@ export const DIAGNOSTIC_CODES = {
   'number-not-in-source': 'Outline: a number, version or unit isn’t in the cited passage',
   'number-only-in-date': 'Outline: a number isn’t in the cited passage, and only matches a part of the article’s date',
   'outline-name': 'A file has citations, but its name doesn’t end with `.outline.md`',
-  'over-minutes': 'The slides that must stay exceed `--minutes`. A notice if that is by at most a tenth, and no slide has a `priority`',
+  'over-minutes':
+    'The slides that must stay exceed `--minutes`. A notice if that is by at most a tenth, and no slide has a `priority`',
   'over-time': 'Outline: the slides take longer than `minutes`',
   'passage-not-covered': 'Outline: no slide cites a passage of 100 words or more',
   'picture-changed': 'A slide’s captions were written for another picture than the one that it shows',

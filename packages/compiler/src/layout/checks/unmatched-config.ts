@@ -35,11 +35,24 @@ export function findUnmatchedEntries(
   }
   const isHidden = (id: string) => article.hiddenIds.has(id) && !lines.has(id)
 
-  return keys
-    .filter(key => !lines.has(key) && !BUILT_IN_IDS.includes(key) && !isHidden(key.split('/')[0]!))
-    .map(key => ({
-      code: 'unmatched-config',
-      file: 'deck.config.ts',
-      message: `${key}: no ${key.includes('/') ? 'item' : 'heading'} of ${deckConfig.article} has this id; ${suggestFix(key)}`,
-    }))
+  const isUnmatched = (key: string) => !lines.has(key) && !BUILT_IN_IDS.includes(key) && !isHidden(key.split('/')[0]!)
+
+  const entryMessages = keys
+    .filter(isUnmatched)
+    .map(
+      key =>
+        `${key}: no ${key.includes('/') ? 'item' : 'heading'} of ${deckConfig.article} has this id; ${suggestFix(key)}`,
+    )
+  // An ID that has an entry is reported there.
+  const needMessages = Object.entries(deckConfig.slides).flatMap(([key, { needs = [] }]) =>
+    needs
+      .filter(id => isUnmatched(id) && !keys.includes(id))
+      .map(id => `slides.${key}.needs: no heading of ${deckConfig.article} has the id ${id}. Correct it, or remove it`),
+  )
+
+  return [...entryMessages, ...needMessages].map(message => ({
+    code: 'unmatched-config',
+    file: 'deck.config.ts',
+    message,
+  }))
 }

@@ -1,25 +1,28 @@
 import type { Slide } from '../../model/slide.ts'
 import type { TransformContext } from '../transform-context.ts'
 import type { Drop } from './order-drops.ts'
-import { createReporter } from '../../model/diagnostics.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { isScript } from '../../model/scripts.ts'
 import { findPartitionPoint } from '../../text/partition-point.ts'
 import { getRole } from '../layouts/registry.ts'
 import { assignRouteAliases } from '../links/route-aliases.ts'
 import { addDividers, toTextSlide } from '../slides/add-dividers.ts'
-import { insertCustomSlides } from '../slides/custom-slides.ts'
-import { moveTextSlidesToNotes, resolveSlideConfig } from '../slides/single-slide-directives.ts'
 import { moveToNotes } from '../slides/slide-to-notes.ts'
-import { getTotalMinutes } from '../slides/timing.ts'
+import { roundToHalf } from '../slides/timing.ts'
+import { describeExcess, measureSeconds } from './measure-selection.ts'
 import { isPinned, orderDrops } from './order-drops.ts'
+import { hasPriorities, selectByPriority } from './select-by-priority.ts'
 
-/** The duration of the deck that the later transforms make of these slides. */
-function measureDeck(slides: Slide[], context: TransformContext): number {
-  const silent = { ...context, report: createReporter('') }
-  const shown = moveTextSlidesToNotes(slides).map(slide => ({ ...slide, config: resolveSlideConfig(slide) }))
+/** A deck's slides, with undefined in place of each dropped one. */
+type Remaining = (Slide | undefined)[]
 
-  return getTotalMinutes(insertCustomSlides(addDividers(shown, silent), silent))
+type FitTest = (slides: Slide[]) => boolean
+
+/** The share of `--minutes` by which an article without priorities may be too long. */
+const TOLERANCE = 0.1
+
+function listKept(remaining: Remaining): Slide[] {
+  return remaining.filter(slide => slide !== undefined)
 }
 
 function stripDivider(slide: Slide, language: string): Slide {
@@ -27,8 +30,7 @@ function stripDivider(slide: Slide, language: string): Slide {
   return { ...(hasIntroduction ? toTextSlide(slide, language) : slide), chapterIds: undefined }
 }
 
-/** Returns undefined in place of each dropped slide. */
-function applyDrops(slides: Slide[], drops: Drop[], language: string): (Slide | undefined)[] {
+function applyDrops(slides: Slide[], drops: Drop[], language: string): Remaining {
   const dropped = new Set(drops.flatMap(({ indexes }) => indexes))
   const hasDividers = drops.every(({ kind }) => kind !== 'divider')
 
@@ -39,7 +41,7 @@ function applyDrops(slides: Slide[], drops: Drop[], language: string): (Slide | 
 }
 
 /** A dropped slide's URL leads to the previous slide of its section, or else to the next slide. */
-function closeGaps(slides: Slide[], remaining: (Slide | undefined)[]): Slide[] {
+function closeGaps(slides: Slide[], remaining: Remaining): Slide[] {
   const kept: Slide[] = []
   let waiting: string[] = []
 
@@ -54,8 +56,9 @@ function closeGaps(slides: Slide[], remaining: (Slide | undefined)[]): Slide[] {
 
     const aliases = previous.id === slide.id ? previous.droppedAliases : waiting
     aliases?.push(slide.alias)
-    // Its script would lengthen the previous slide's.
-    kept[kept.length - 1] = moveToNotes({ ...slide, notes: slide.notes.filter(block => !isScript(block)) }, previous)
+    // Its script and its answer would become the previous slide's, and lengthen it.
+    const notes = slide.notes.filter(block => !isScript(block) && !block.data?.answer)
+    kept[kept.length - 1] = moveToNotes({ ...slide, notes }, previous)
   }
 
   kept.at(-1)?.droppedAliases?.push(...waiting)
@@ -76,30 +79,53 @@ function reportDrops(slides: Slide[], drops: Drop[], context: TransformContext):
     notify(source.first, `a slide of "${toPlainText(title)}" was`)
 }
 
+function dropByContent(slides: Slide[], context: TransformContext, fits: FitTest): Remaining {
+  const order = orderDrops(slides)
+  const dropFirst = (count: number) => applyDrops(slides, order.slice(0, count), context.language)
+  const count = findPartitionPoint([...order.keys()], index => !fits(listKept(dropFirst(index))))
+
+  reportDrops(slides, order.slice(0, count), context)
+  return dropFirst(count)
+}
+
+function dropByPriority(slides: Slide[], { options, report }: TransformContext, fits: FitTest): Remaining {
+  const kept = selectByPriority(slides, options, fits)
+  const droppedIds = new Set(slides.filter(slide => !kept.includes(slide)).map(({ id }) => id))
+
+  // It is one notice, because a base article's lines aren't the author's.
+  if (droppedIds.size > 0 && fits(kept)) {
+    const message =
+      `to fit ${options.minutes} min, these slides were removed: ${[...droppedIds].join(', ')}. ` +
+      'To keep one, write <!-- slide: short --> in its section'
+    report.notify(1, message, 'slide-dropped')
+  }
+
+  return slides.map(slide => (kept.includes(slide) ? slide : undefined))
+}
+
 /** Drops slides until the talk fits `--minutes`, and reports them. Their content moves to the previous slide's notes. */
 export function trimToDuration(fitted: Slide[], context: TransformContext): Slide[] {
-  const { minutes } = context.options
+  const { options, report } = context
+  const { minutes } = options
   if (minutes === undefined) return fitted
+
+  // An article's time is mostly an estimate, which is shown to half a minute.
+  const isRanked = hasPriorities(options)
+  const measure = (slides: Slide[]) => measureSeconds(slides, context) / 60
+  const fits: FitTest = slides => (isRanked ? measure(slides) : roundToHalf(measure(slides))) <= minutes
 
   // Every slide keeps the URL that it has in the full deck.
   const slides = assignRouteAliases(fitted)
-  const order = orderDrops(slides)
-  const measureAfter = (count: number) =>
-    measureDeck(
-      applyDrops(slides, order.slice(0, count), context.language).filter(slide => slide !== undefined),
-      context,
-    )
+  const drop = isRanked ? dropByPriority : dropByContent
+  // All slides of the short version must stay.
+  const remaining = options.short ? slides : drop(slides, context, fits)
 
-  const count = findPartitionPoint([...order.keys()], index => measureAfter(index) > minutes)
-  const drops = order.slice(0, count)
-  reportDrops(slides, drops, context)
-
-  const remaining = measureAfter(count)
-  if (remaining > minutes) {
-    const fix = slides.some(({ config }) => config.short) ? 'Use --short instead' : 'Raise --minutes'
-    const message = `the slides that can't be removed take ${remaining} min, not ${minutes}. ${fix}`
-    context.report.notify(1, message, 'over-minutes')
+  const kept = listKept(remaining)
+  if (!fits(kept)) {
+    const isTolerated = !isRanked && measure(kept) <= minutes * (1 + TOLERANCE)
+    const log = isTolerated ? report.notify : report.warn
+    log(1, describeExcess(kept, context), 'over-minutes')
   }
 
-  return closeGaps(slides, applyDrops(slides, drops, context.language))
+  return closeGaps(slides, remaining)
 }

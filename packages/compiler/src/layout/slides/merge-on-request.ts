@@ -102,6 +102,14 @@ function stackSlides(slides: Slide[]): Slide | undefined {
   return fits ? beside : undefined
 }
 
+/** A merged slide is as important as its more important part. One without a priority always stays. */
+function mergeRanks(a: SlideConfig, b: SlideConfig): SlideConfig {
+  const ranks: SlideConfig = {}
+  if (a.priority !== undefined) ranks.priority = b.priority === undefined ? undefined : Math.min(a.priority, b.priority)
+  if (b.needs) ranks.needs = [...(a.needs ?? []), ...b.needs]
+  return ranks
+}
+
 /** Adds up the minutes and joins the questions and the credits. */
 function mergeSlideConfigs(a: SlideConfig, b: SlideConfig): SlideConfig {
   const minutes =
@@ -118,5 +126,6 @@ function mergeSlideConfigs(a: SlideConfig, b: SlideConfig): SlideConfig {
     ...mergeCredits([a, b]),
     ...(a.ask || b.ask ? { ask } : {}),
     ...(a.short || b.short ? { short: true } : {}),
+    ...mergeRanks(a, b),
   }
 }

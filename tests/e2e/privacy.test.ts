@@ -40,6 +40,7 @@ const OTHER_COMMANDS = [
   'present',
   'preview',
   'scenes',
+  'slides',
   'recording',
   'exercises',
   'watch',

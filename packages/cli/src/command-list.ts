@@ -38,6 +38,10 @@ export const COMMANDS: Readonly<Record<string, CommandEntry>> = {
     description: 'Report errors and warnings without writing any files',
     load: () => import('./commands/check.ts'),
   },
+  slides: {
+    description: 'List the slides with their IDs and times, or print one to edit',
+    load: () => import('./commands/slides.ts'),
+  },
   deck: {
     description: 'Compile articles to Slidev Markdown',
     load: () => import('./commands/deck.ts'),

@@ -52,6 +52,9 @@ it('gives codes, notices and slides as JSON', () => {
   expect(notices).toEqual([{ code: 'figure-unused', file: 'builds.md', line: 15, message: 'no slide shows times.svg' }])
   expect(decks).toMatchObject([{ article: 'a.outline.md', source: 'builds.md' }])
   expect(decks[0].slideList[1]).toEqual({
+    id: 'builds-got-faster',
+    chapter: 'builds-got-faster',
+    minutes: expect.any(Number),
     title: 'Builds got faster',
     line: 5,
     layout: 'statement',

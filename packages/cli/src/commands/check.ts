@@ -180,7 +180,7 @@ export default defineSubcommand({
     'With `--json`, stdout is one object with `ok`, `problems`, `notices` and `decks`. A problem has `severity` ' +
       '(`error` or `warning`), `code` and `message`, and `file` and `line` where they are known. A notice has the ' +
       'same without `severity`. A deck has `article`, `title`, `language`, `slides`, `minutes`, `dialects` (each with `name` and `reason`) and `slideList`, ' +
-      "whose entries have `title`, `line`, `layout` and `words`. An outline's deck adds `source`, and its slides " +
+      "whose entries have `id`, `chapter`, `title`, `line`, `layout`, `words`, `minutes` and, on the closing slide, `isEnding`. An outline's deck adds `source`, and its slides " +
       '`cites` and, with `--review`, `review`. With `--omitted`, a deck adds `omitted`, whose entries have `file`, ' +
       '`section`, `excerpt`, `words`, `isPartial` and, except in an imported document, `line`.',
   ],

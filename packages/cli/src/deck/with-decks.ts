@@ -20,6 +20,8 @@ export interface DeckSourceOptions {
   downloadImages?: boolean
   /** Overrides the `colorSchema` of an article. */
   dark?: boolean
+  /** Compile without writing anything. */
+  check?: boolean
 }
 
 /**
@@ -74,10 +76,10 @@ export async function listArticles({ article, lang }: DeckSourceOptions): Promis
   return article === undefined ? selectTranslations(await loadProject(), lang).map(({ path }) => path) : [article]
 }
 
-async function compileDecks(source: DeckSourceOptions, outDir: string): Promise<CompiledDeck[]> {
+export async function compileDecks(source: DeckSourceOptions, outDir: string): Promise<CompiledDeck[]> {
   // Imported lazily because `present` compiles in a worker and doesn't need it here.
   const { compileArticle, compileProjectDeck } = await import('./compile.ts')
-  const { article, lang: language, short, strict, allowLeaks, dark, downloadImages } = source
+  const { article, lang: language, short, strict, allowLeaks, dark, downloadImages, check } = source
   const minutes = parseMinutes(source.minutes)
   const options = {
     language,
@@ -86,6 +88,7 @@ async function compileDecks(source: DeckSourceOptions, outDir: string): Promise<
     allowLeaks,
     minutes,
     downloadImages,
+    check,
     warnIfNoLanguage: true,
     headmatter: dark ? { colorSchema: 'dark' } : undefined,
   }

@@ -22,6 +22,8 @@ export interface Slide {
   id: string
   /** Ids of the sections merged into it. */
   mergedIds?: string[]
+  /** The ID of the outermost heading that it is under. Only the slides of a compiled deck have it. */
+  chapter?: string
   /** The chapters that it is in and whose dividers are automatic, outermost first. */
   chapterIds?: string[]
   /** Its route alias, unique in the deck. */

@@ -1,11 +1,15 @@
 import type { Deck } from '../model/deck.ts'
 import type { OutlineDeck, SlideCitation } from './compile-outline.ts'
-import { getPlacedBlocks } from '../layout/layouts/registry.ts'
+import { getPlacedBlocks, isEnding } from '../layout/layouts/registry.ts'
+import { getSlideMinutes } from '../layout/slides/timing.ts'
 import { toPlainText } from '../model/nodes.ts'
 import { countSlideWords, listSlideLines } from './slide-lines.ts'
 
-/** A slide as `podium check` lists it. Only the slides of an outline have a citation. */
+/** A slide as `podium check` and `podium slides` list it. Only the slides of an outline have a citation. */
 export interface SlideSummary extends Partial<SlideCitation> {
+  /** The end of its URL. */
+  id: string
+  chapter?: string
   title: string
   /** Set for a slide of the talk that the article extends. */
   file?: string
@@ -13,10 +17,15 @@ export interface SlideSummary extends Partial<SlideCitation> {
   layout: string
   /** With the title, and without code, diagrams, tables and formulas. */
   words: number
+  minutes: number
+  /** The slides after it are the appendix. */
+  isEnding?: true
 }
 
 export function listSlides(deck: Deck | OutlineDeck): SlideSummary[] {
   return deck.slides.map((slide, at) => ({
+    id: slide.alias,
+    chapter: slide.chapter,
     title: toPlainText(slide.title),
     ...(slide.source.file !== undefined && { file: slide.source.file }),
     line: slide.source.first,
@@ -24,6 +33,8 @@ export function listSlides(deck: Deck | OutlineDeck): SlideSummary[] {
     words: countSlideWords(
       listSlideLines([{ type: 'paragraph', children: slide.title }, ...getPlacedBlocks(slide)], 1),
     ),
+    minutes: getSlideMinutes(slide),
+    isEnding: isEnding(slide) || undefined,
     ...('citations' in deck && deck.citations[at]),
   }))
 }

@@ -3,6 +3,7 @@ import type { DeckContext } from '../layout/slides/create-slide.ts'
 import type { Article } from '../model/article.ts'
 import type { CompileOptions, PublishedFile } from '../model/compile-options.ts'
 import type { Deck } from '../model/deck.ts'
+import type { Section } from '../model/section.ts'
 import type { Slide } from '../model/slide.ts'
 import { listSlideDrawings, reportDrawings } from '../layout/checks/report-drawings.ts'
 import { listRelativeLinks, mapAnchorsToPassages, mapLinkTargets } from '../layout/links/link-targets.ts'
@@ -20,6 +21,7 @@ import { reportRemoteImages } from './report-remote-images.ts'
 import { reportUnusedOptions } from './report-unused-options.ts'
 import { createHeadmatter } from './slidev/headmatter.ts'
 import { serializeDeck, serializeSlide } from './slidev/serialize-deck.ts'
+import { serializeNotes } from './slidev/speaker-notes.ts'
 import { assertChangesReadBack } from './slidev/verify-round-trip.ts'
 
 interface OriginalArticle {
@@ -41,7 +43,7 @@ export function createDeck(
 
   const headmatter = createHeadmatter(layout, deck.deckConfig?.headmatter)
   const timings = getSlideTimings(slides)
-  const located = slides.map(slide => restoreSourceLines(slide, article))
+  const located = slides.map(slide => restoreSourceLines(moveNotesToFile(slide, language, options), article))
   const texts = located.map((slide, i) =>
     serializeSlide(slide, slide.source.file ?? options.file, language, i === 0 ? headmatter : undefined, timings[i]),
   )
@@ -76,7 +78,7 @@ export function createDeck(
     title: structure.title,
     language,
     dialects: original.article.dialects,
-    slides: located,
+    slides: located.map((slide, i) => ({ ...slide, chapter: findChapter(slides[i]!, structure.sections) })),
     blocks: locateBlocks(article, original.article),
     publicBlocks: publicBlocks.map(block => ({ block, ...getLineRange(block, article) })),
     linkTargets: mapLinkTargets(passages, createAnchorResolver(slides, structure)),
@@ -92,8 +94,23 @@ export function createDeck(
   }
 }
 
+function findChapter({ layout, source }: Slide, sections: Section[]): string | undefined {
+  if (layout === 'cover' || layout === 'end') return undefined
+  return sections.findLast(
+    ({ level, above, firstLine }) => level > 0 && above.length === 0 && firstLine <= source.first,
+  )?.id
+}
+
 function listPublishedFiles(slides: Slide[]): PublishedFile[] {
   return [...new Set(slides.flatMap(({ publishedFiles = [] }) => publishedFiles))]
+}
+
+/** A custom slide that replaces its heading's slide gets that slide's script and notes. */
+function moveNotesToFile(slide: Slide, language: string, { file, addSlideNote }: CompileOptions): Slide {
+  if (slide.file === undefined || slide.notes.length === 0 || !addSlideNote) return slide
+
+  const { note } = serializeNotes(slide, language, false)
+  return { ...slide, file: addSlideNote(slide.file, note, `${file} ${slide.alias}`) }
 }
 
 /** Gives a slide of an adapted talk the lines of its own file. */

@@ -31,7 +31,7 @@ export function formatDuration(duration: number): string {
 }
 
 /** Formats seconds like presenter mode's timer: 4:05, 1:04:05. */
-function formatTimer(time: number): string {
+export function formatTimer(time: number): string {
   const pad = (value: number) => String(value).padStart(2, '0')
   const hours = Math.floor(time / 3600)
   const minutes = Math.floor(time / 60) % 60

@@ -25,7 +25,7 @@ it('hides a chapter with its subsections', async () => {
 })
 
 it('ends at the closing slide with the list in the guide', async () => {
-  const guide = readFileSync(resolveProjectPath('docs/guide/kubernetes-talk.md'), 'utf8')
+  const guide = readFileSync(resolveProjectPath('docs/guide/adapting-the-talk.md'), 'utf8')
   const [, list] = /To end at the closing slide, write `(.+?)`/.exec(guide)!
   expect((await listSections(list!)).at(-1)).toBe('end')
 })

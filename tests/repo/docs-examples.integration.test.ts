@@ -22,7 +22,10 @@ const COPIED_FIXTURES = {
   'rollout.story': 'released/79d6fb1c/lesson/rollout.story',
 }
 
-const examples = listPages().flatMap(page => {
+/** This guide's examples are one file, which tests/talk/adapting-guide.integration.test.ts compiles. */
+const pages = listPages().filter(page => page !== 'docs/guide/adapting-the-talk.md')
+
+const examples = pages.flatMap(page => {
   const inline = readFileSync(resolveProjectPath(page), 'utf8').match(/(?<=`)slide: scene [a-z-]+, input [^`]+/g) ?? []
   return [...readCodeBlocks(page, 'markdown'), ...inline.map(directive => `<!-- ${directive} -->`)]
     .filter(source => !RE_INCOMPLETE.test(source))

@@ -1,5 +1,6 @@
 import antfu from '@antfu/eslint-config'
 import { COMPILER_STAGES, importsRule, PACKAGES } from './scripts/import-rules.ts'
+import { RE_TALK_NAME, talkNamesRule, TOOLKIT_SOURCES } from './scripts/talk-names.ts'
 
 const CLUSTER = 'packages/cluster/src'
 const API_CLIENTS = ['scheduler', 'controllers', 'cloud', 'kubelet', 'kube-proxy']
@@ -111,10 +112,17 @@ export default antfu(
   },
   {
     files: ['**/*.{ts,js,vue}'],
-    plugins: { podium: { rules: { imports: importsRule } } },
+    plugins: { podium: { rules: { 'imports': importsRule, 'no-talk-names': talkNamesRule } } },
     // ESLint's cache depends on the settings, so a change of the order invalidates it.
     settings: { packages: PACKAGES, stages: COMPILER_STAGES },
     rules: { 'podium/imports': 'error' },
+  },
+  {
+    // tests/repo/talk-names.test.ts checks the style sheets.
+    files: [`${TOOLKIT_SOURCES}.{ts,js,vue}`],
+    // A new name invalidates the cache.
+    settings: { talkNames: RE_TALK_NAME.source },
+    rules: { 'podium/no-talk-names': 'error' },
   },
   {
     files: ['packages/kubernetes/src/commands/**'],

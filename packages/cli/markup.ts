@@ -1,3 +1,4 @@
+export type { CodeFigure } from './src/reading-view/code-figure.ts'
 export type { PagePicture, PageStep, SceneExtras } from './src/reading-view/page-picture.ts'
 export type { OfferedExercise } from './src/reading-view/page.ts'
 export type { ReadableScene } from './src/reading-view/scene-svg.ts'

@@ -1,5 +1,6 @@
 /** What the talk's illustrations import. It is private, and runs in Node and in browsers. */
 export type { Point } from '#base/geometry'
+export type { CodeFigure } from '#cli/markup'
 export { getMessages } from '#client/messages'
 export type { MessageFormatter } from '#client/messages'
 export { escapeHtml } from '#client/text'

@@ -10,15 +10,16 @@ import type {
 import { h } from 'vue'
 import { renderToString } from 'vue/server-renderer'
 import { addCaptions, escapeHtml, IllustrationSvg, loadNodeFeedback } from '#kubernetes/drawing'
+import { describeCode } from './describe-code.ts'
 import { renderPortrait } from './render-portrait.ts'
 import { StrandPicture } from './strand/StrandPicture.ts'
 
-/** The talk's cover, which is a night scene in both colour schemes. */
+/** The talk's cover, which is a night scene in both colour schemes. The home page crops it to the pod. */
 async function renderCover({ component }: SlideConfig, language: Language): Promise<string | undefined> {
   if (component !== 'ClusterStrand') return undefined
   const svg = await renderToString(h(StrandPicture, { view: 'night', language }))
   return svg
-    .replace('class="strand"', 'class="strand night"')
+    .replace('class="strand"', 'class="strand night" data-night-crop="318 16 630 456"')
     .replace('viewBox="0 0 980 552"', 'viewBox="32 16 916 456" width="916" height="456"')
 }
 
@@ -75,4 +76,4 @@ async function renderIllustration(
   )
 }
 
-export default { renderCover, render: renderIllustration } satisfies StaticIllustrations
+export default { describeCode, renderCover, render: renderIllustration } satisfies StaticIllustrations

@@ -27,6 +27,7 @@ beforeAll(async () => {
   await preparePage(page)
   for (const name of ['tokens', 'diagram'])
     await viewer.addStyleTag({ path: join(projectRoot, `packages/client/src/styles/${name}.css`) })
+  await viewer.addStyleTag({ content: readTalkFile('maps.css') })
 })
 afterAll(() => browser.close())
 

@@ -15,9 +15,14 @@ function runPodium(clone: string, ...args: string[]) {
 
 function removeExtension(folder: string): void {
   const manifest = JSON.parse(readText(folder, 'package.json'))
-  Object.assign(manifest.imports, { '#extension': './none.ts', '#extension/*': './none.ts' })
+  Object.assign(manifest.imports, {
+    '#extension': './none.ts',
+    '#extension/*': './none.ts',
+    '#extension/diagram.css': './none.css',
+  })
   writeFileSync(join(folder, 'package.json'), JSON.stringify(manifest))
   writeFileSync(join(folder, 'none.ts'), 'export default {}\n')
+  writeFileSync(join(folder, 'none.css'), '')
 }
 
 it.runIf(isFullRun)(

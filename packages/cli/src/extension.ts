@@ -147,7 +147,7 @@ export interface PrintHooks {
   loadScenes: (markup: string, language?: string) => Promise<PrintDeck['scenes']>
 }
 
-export type ReadingViewParts = Pick<PageContext, 'cover' | 'exercises' | 'pictures'>
+export type ReadingViewParts = Pick<PageContext, 'codeFigures' | 'cover' | 'exercises' | 'pictures'>
 
 export interface ReadingViewHooks {
   renderForReadingView: (
@@ -196,6 +196,14 @@ export interface ExtensionContent {
   articles?: string
   /** A folder of `NAME.LANGUAGE.mmd` files, whose SVGs are in `drawn/`. */
   diagrams?: string
+  /** The style sheet that `#extension/diagram.css` imports, to embed in SVG files. */
+  diagramStyles?: string
+  /** The components that play a scene, and its name. */
+  sceneTags?: Readonly<Record<string, string>>
+  /** The other components that contain no captioned illustration. */
+  uncaptionedTags?: string[]
+  /** The files that the default project publishes as code. A summary counts them, and names any other. */
+  codeFiles?: string[]
   /** A folder of scripts that call `defineIllustration`. Each is a tag, unless a component has its name. */
   illustrations?: string
   /** The default project's deck in a language. Other decks borrow its captions. */

@@ -11,7 +11,7 @@ export const RE_DEFINITION = /^export default defineIllustration\(/m
 const RE_CLICKS = /^export default defineIllustration\([\s\S]*?\bclicks: (?:(\d+)|\{([^}]*)\})/m
 const RE_VIEW_CLICKS = /([\w-]+)['"]?: (\d+)/g
 
-/** `bare-metal.ts` defines `<BareMetal>`. */
+/** `my-picture.ts` defines `<MyPicture>`. */
 export function getIllustrationName(file: string): string {
   return toPascalCase(basename(file, '.ts'))
 }

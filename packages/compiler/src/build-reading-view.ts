@@ -37,7 +37,7 @@ export function listCodeLanguages(source: string, { file, findText }: ReadingOpt
 export function buildReadingView(source: string, options: ReadingOptions): ReadingView {
   const { file, findText, findImage, diagrams = new Map(), outlinePassages = [], isPublicCommand } = options
 
-  const original = readArticle(source, file, findText, options.deckConfig?.slides)
+  const original = readArticle(source, file, findText, options)
   const language = options.deckConfig?.language ?? original.meta.language ?? options.language ?? 'en'
 
   const photos = trackPhotos(findImage)

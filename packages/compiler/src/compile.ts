@@ -58,7 +58,7 @@ export function compileWithHooks(source: string, options: CompileOptions, hooks:
   const { file, findText, findImage, diagrams = new Map() } = options
   rotateSectionCache()
 
-  const parsed = options.parsed ?? readArticle(source, file, findText, options.deckConfig?.slides)
+  const parsed = options.parsed ?? readArticle(source, file, findText, options)
   const original = hooks.prepareArticle?.(parsed) ?? parsed
   const { language, isLanguageGuessed } = resolveLanguage(original, options)
 

@@ -1,11 +1,18 @@
 import { compile } from '../src/compile.ts'
 import { toPlainText } from '../src/model/nodes.ts'
 
+const COMPONENTS = new Map([
+  ['EtcdWatch', { scene: 'etcd-watch' }],
+  ['EtcdQuorum', {}],
+  ['Scene', {}],
+])
+
 function compileSection(markdown: string, files: Record<string, string> = {}) {
   return compile(`## A\n\n${markdown}`, {
     file: 'a.md',
     findImage: url => ({ url: `./images/${url}`, width: 640, height: 400 }),
     findText: path => files[path],
+    findComponent: name => COMPONENTS.get(name),
   })
 }
 

@@ -3,7 +3,7 @@ import { getSectionMarkdown, getSectionWarnings } from './compile-section.ts'
 
 it.each([
   ['<EtcdWatch />', 'scene etcd-watch'],
-  ['<SchedulerDecision\n  :pod="{ cpu: 2 }"\n></SchedulerDecision>', 'scene scheduler-decision'],
+  ['<EtcdWatch\n  :writes="[]"\n></EtcdWatch>', 'scene etcd-watch'],
   ['<Scene name="node-lost" />', 'scene node-lost'],
   ['<PracticeTask id="scale" />', 'exercise scale'],
   ['<EtcdQuorum />', 'file NAME.slide.md'],

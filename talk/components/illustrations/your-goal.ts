@@ -201,6 +201,12 @@ function drawAnswer(rows: readonly ManifestRow[], letters: readonly string[], t:
   ]
 }
 
+/** The labels that every drawn manifest has. */
+export function listDefaultMarks(language: string): ManifestMark[] {
+  const t = getMessages('illustrations.your-goal', language)
+  return ['replicas', 'image', 'resources'].map(key => ({ line: `${key}:`, label: t(key) }))
+}
+
 /** A numbered Deployment manifest, and the question that it leaves open: where do its pods run? */
 export function drawYourGoal(
   language: Language,
@@ -208,7 +214,7 @@ export function drawYourGoal(
   marks: readonly ManifestMark[] = [],
 ): IllustrationFrame[] {
   const t = getMessages('illustrations.your-goal', language)
-  const defaults = ['replicas', 'image', 'resources'].map(key => ({ line: `${key}:`, label: t(key) }))
+  const defaults = listDefaultMarks(language)
   const rows = readRows(file, [...marks.filter(({ isFallback }) => !isFallback), ...defaults, ...marks])
 
   const code = rows.map(({ text }) => text).join('\n')

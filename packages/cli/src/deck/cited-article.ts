@@ -4,6 +4,7 @@ import { dirname, isAbsolute, join, relative } from 'node:path'
 import { ArticleError, collectAssetRequests } from '#compiler'
 import { readCitedArticle, readOutline } from '#compiler/outline'
 import { isArticle, isImported } from '#formats/files'
+import { findComponent } from '../component-files.ts'
 import { loadBaseArticle } from './base-article.ts'
 import { createFontLookup } from './font-lookup.ts'
 import { createImageLookup } from './image-lookup.ts'
@@ -83,7 +84,7 @@ export async function loadCitedArticle(
   const { find: findFont } = createFontLookup(path, unwritten)
   const options = { file, deckConfig, language, findImage, findFont, findText, diagrams, isImported: isImported(file) }
   const privateImages = createImageLookup(path, unwritten, embedded)
-  const cited = readCitedArticle(text, { ...options, findPrivateImage: privateImages.find })
+  const cited = readCitedArticle(text, { ...options, findComponent, findPrivateImage: privateImages.find })
   const iconPacks = requests.flatMap(request => listIconManifests(request.source, path))
   // The reading view plays the article's scenes, so their files are dependencies too.
   const slides = [...scenes.map(({ config }) => config), ...Object.values(deckConfig?.slides ?? {})]

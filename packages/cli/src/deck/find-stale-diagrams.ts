@@ -5,7 +5,7 @@ import { DIAGRAM_FOLDER, listDiagramFiles } from '../named-diagrams.ts'
 
 /** A diagram's source in one language. */
 export interface DiagramSource {
-  /** File name without extension: name and language, `ovh-kaas.en`. */
+  /** File name without extension: `NAME.LANGUAGE`. */
   name: string
   text: string
   /** Path of the rendered SVG. */

@@ -3,26 +3,10 @@ import type { DeckSources } from './load-deck-sources.ts'
 import type { ArticleSource } from './project-config.ts'
 import { dirname, resolve } from 'node:path'
 import { resolveProjectPath } from '#base/paths'
+import content from '#extension/content'
 import { formatCount } from '../log/log.ts'
 
-/** The snippets that come with the talk. A file that you add to their folder is yours, and is named like any other. */
-const TALK_SNIPPETS = new Set(
-  [
-    'apply-web.console',
-    'bad-image.console',
-    'cluster-info.console',
-    'delete-pods.console',
-    'drain-node.console',
-    'etcd-keys.txt',
-    'failed-scheduling.console',
-    'mend-image.console',
-    'nodes.yaml',
-    'requests.txt',
-    'svc.yaml',
-    'web.yaml',
-    'workshop.yaml',
-  ].map(name => resolveProjectPath(`snippets/${name}`)),
-)
+const TALK_SNIPPETS = new Set(content.codeFiles?.map(resolveProjectPath))
 
 function formatCodeFiles(source: Pick<ArticleSource, 'article' | 'path'>, codeFiles: Deck['codeFiles']): string[] {
   const isFromTalk = (path: string): boolean => TALK_SNIPPETS.has(resolve(dirname(source.path), path))

@@ -124,6 +124,7 @@ export async function prepareReading({
       translate: createTranslator(language, readMessages(language)),
       exercises: parts?.exercises ?? new Map(),
       pictures,
+      codeFigures: parts?.codeFigures,
       cover: parts?.cover,
       isDark,
       links,

@@ -5,6 +5,7 @@ import type { PageContext } from './page.ts'
 import type { PagePassage } from './passages.ts'
 import { listPrintedSteps } from '#client/pictures'
 import { escapeHtml } from '../site/meta-tags.ts'
+import { findSession } from './code-figure.ts'
 import { getPosingStep, listShownSteps } from './page-picture.ts'
 import { getPagePassages, renderChoices, renderLanguage } from './passages.ts'
 import { preventHyphenBreaks } from './prevent-hyphen-breaks.ts'
@@ -22,18 +23,12 @@ interface NumberedQuestion {
 }
 
 /** Splits a terminal session whose title is a question: the commands stay in place, and the rest is the answer. */
-function splitTerminalQuestion({
-  title,
-  config,
-  question,
-  answerHtml,
-  leadHtml,
-  bodyHtml,
-}: ReadingPassage): { typed: string; answer: string } | undefined {
-  const [session] =
-    config.component === 'TerminalSession' && !question && !answerHtml && title.includes('?')
-      ? (/<pre class="session"[\s\S]*?<\/pre>/.exec(bodyHtml) ?? [])
-      : []
+function splitTerminalQuestion(
+  passage: ReadingPassage,
+  { codeFigures }: PageContext,
+): { typed: string; answer: string } | undefined {
+  const { title, question, answerHtml, leadHtml, bodyHtml } = passage
+  const session = !question && !answerHtml && title.includes('?') ? findSession(passage, codeFigures) : undefined
   const typed = session?.match(/<b>[\s\S]*?<\/b>/g)
   return typed
     ? { typed: `<pre class="session"><code>${typed.join('\n')}</code></pre>`, answer: leadHtml + bodyHtml }
@@ -41,12 +36,12 @@ function splitTerminalQuestion({
 }
 
 /** The questions that have an answer, in document order. */
-function collectQuestions(passages: readonly ReadingPassage[], pictures: PageContext['pictures']): NumberedQuestion[] {
+function collectQuestions(passages: readonly ReadingPassage[], context: PageContext): NumberedQuestion[] {
   return passages
     .flatMap(passage => {
-      const lab = splitTerminalQuestion(passage)
+      const lab = splitTerminalQuestion(passage, context)
       if (lab) return [{ passage, question: passage.title, answerHtml: lab.answer }]
-      const sceneAnswer = pictures.get(passage.id)?.scene?.answer
+      const sceneAnswer = context.pictures.get(passage.id)?.scene?.answer
       const answerHtml = passage.answerHtml || (sceneAnswer ? `<p>${escapeHtml(sceneAnswer)}</p>` : '')
       return answerHtml ? [{ passage, question: passage.question ?? passage.title, answerHtml }] : []
     })
@@ -135,7 +130,7 @@ function renderPassage(passage: PagePassage, asked: NumberedQuestion | undefined
   if (picture)
     return `<section class="${kind}-passage"${lang}>${heading}${askBeforePicture(passage, picture, asked, context)}</section>`
 
-  const commands = splitTerminalQuestion(passage)?.typed
+  const commands = splitTerminalQuestion(passage, context)?.typed
   const { above, below } = commands ? { above: commands, below: '' } : splitAtQuestion(passage, pictures, renderPicture)
   const answerSpace = renderAnswerSpace(passage, asked, translate)
   if (answerSpace === '' || question)
@@ -149,11 +144,11 @@ function renderPassage(passage: PagePassage, asked: NumberedQuestion | undefined
 
 /** Renders the handout: text and pictures, space to write, and answers and the glossary at the end. */
 export function renderHandout(reading: ReadingView, context: PageContext, paper: PaperSize): string {
-  const { translate, pictures, cover, brandingCss: look = '', glossary = [] } = context
+  const { translate, cover, brandingCss: look = '', glossary = [] } = context
   const { title, meta, language } = reading
   const passages = getPagePassages(reading)
   const formatMessage = (key: string) => escapeHtml(translate({ key: `reading.${key}` }))
-  const asked = collectQuestions(passages, pictures)
+  const asked = collectQuestions(passages, context)
   const body = passages
     .map(passage => {
       const question = asked.find(entry => entry.passage === passage)

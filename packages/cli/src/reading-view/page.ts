@@ -3,12 +3,13 @@ import type { Translate } from '#client/translate'
 import type { ReadingPassage, ReadingView } from '#compiler'
 import type { SiteHeader } from '../site/render-site-header.ts'
 import type { GlossaryEntry } from './build-glossary.ts'
+import type { CodeFigures } from './code-figure.ts'
 import type { PagePicture } from './page-picture.ts'
 import type { PagePassage } from './passages.ts'
 import { getPdfName } from '#client/site'
 import { renderInlineCode } from '#client/text'
 import { escapeHtml, renderMetaTags } from '../site/meta-tags.ts'
-import { extractAnnotatedCode } from './annotated-code.ts'
+import { extractAnnotatedCode, findSession } from './code-figure.ts'
 import { getTermId, linkGlossaryTerms } from './link-glossary.ts'
 import { getPagePassages, groupByChapter, renderChoices, renderLanguage } from './passages.ts'
 import { preventHyphenBreaks } from './prevent-hyphen-breaks.ts'
@@ -39,6 +40,7 @@ export interface PageContext {
   isDark?: boolean
   /** A passage's own picture has the passage's ID. One in its text has the ID of its position marker. */
   pictures: ReadonlyMap<string, PagePicture>
+  codeFigures?: CodeFigures
   /** By passage ID. */
   exercises: ReadonlyMap<string, readonly OfferedExercise[]>
   /** The route of the slide that shows a passage. */
@@ -152,12 +154,12 @@ function renderContent(item: PagePassage, context: PageContext): string {
   return above + renderQuestion(item, context, firstStep) + below
 }
 
-function renderPassage(item: PagePassage, context: PageContext, language: string): string {
-  const { id, kind, leadHtml, bodyHtml, config } = item
+function renderPassage(item: PagePassage, context: PageContext): string {
+  const { id, kind, leadHtml, bodyHtml } = item
   const heading = renderHeading(item, context)
   if (kind === 'name') return heading
   const lead = leadHtml && `<div class="lead">${leadHtml}</div>`
-  const marked = extractAnnotatedCode(bodyHtml, config, language)
+  const marked = extractAnnotatedCode(item, context.codeFigures)
   // The implicit question is "which line?", and tapping a line answers it.
   if (marked && item.answerHtml && item.question === undefined) {
     // The slide's captions would give the answer away.
@@ -166,8 +168,7 @@ function renderPassage(item: PagePassage, context: PageContext, language: string
     return `${heading}\n${lead}<div class="which">${marked.code}${asked}</div>${marked.rest}\n${renderExerciseCards(id, context)}`
   }
   // The command's output answers the title, so it comes before the explanation.
-  const [session] =
-    config.component === 'TerminalSession' ? (/<pre class="session"[\s\S]*?<\/pre>/.exec(bodyHtml) ?? []) : []
+  const session = findSession(item, context.codeFigures)
   const content = session
     ? `<div class="lab">${session}</div>${lead}${bodyHtml.replace(session, '')}${renderQuestion(item, context)}`
     : renderContent(item, context)
@@ -179,14 +180,14 @@ function getPassageClass({ kind, isFromOutline }: PagePassage): string {
 }
 
 /** Groups passages into one section per chapter, labelled by its heading. */
-function renderChapters(passages: readonly PagePassage[], language: string, context: PageContext): string {
+function renderChapters(passages: readonly PagePassage[], context: PageContext): string {
   return groupByChapter(passages)
     .map(chapterPassages => {
       const articles = chapterPassages
         .map(
           item =>
             `<article class="${getPassageClass(item)}"${renderLanguage(item, context)}${item.kind === 'name' ? '' : ` data-section="${escapeHtml(item.id)}"`}>` +
-            `${renderPassage(item, context, language)}</article>`,
+            `${renderPassage(item, context)}</article>`,
         )
         .join('\n')
       return (
@@ -287,7 +288,7 @@ ${meta.subtitle ? `<p class="subtitle">${escapeHtml(meta.subtitle)}</p>` : ''}
 <p class="byline">${byline ? `<bdi>${escapeHtml(byline)}</bdi><br>` : ''}<bdi>${duration}</bdi></p>
 ${renderPrintHint(context)}
 </header>
-${preventHyphenBreaks(renderChapters(passages, language, context) + renderGlossary(context, ownIds))}
+${preventHyphenBreaks(renderChapters(passages, context) + renderGlossary(context, ownIds))}
 </main>
 </body>
 </html>

@@ -11,7 +11,7 @@ export interface SceneStepText {
   isPrinted?: true
   /** Whether it is the scene's key step. */
   isStill?: boolean
-  /** The live cluster that interactive mode starts from, such as `node-lost/3`. */
+  /** The live cluster that interactive mode starts from, as `SCENE/STEP`. */
   runs?: string
 }
 

@@ -6,7 +6,7 @@ import type { PagePicture } from './page-picture.ts'
 import type { DeckReading } from './prepare-from-deck.ts'
 import { getStepId } from '#client/pictures'
 import { cleanText } from '#client/prerender'
-import { extractAnnotatedCode } from './annotated-code.ts'
+import { extractAnnotatedCode } from './code-figure.ts'
 import { extractHtmlText, listSvgLabels } from './html-text.ts'
 import { getTermId, mapOwnAliases } from './link-glossary.ts'
 import { listShownSteps } from './page-picture.ts'
@@ -103,12 +103,12 @@ function listSteps(passage: ReadingPassage, { context, slides }: DeckReading, de
 }
 
 /** Leaves out the answer. A question's explanation gives it away, so it is kept apart, and no result quotes it. */
-function getPassageText(passage: ReadingPassage, { reading, context }: DeckReading): PassageText {
-  const { leadHtml, bodyHtml, question, choices, config, answerHtml } = passage
+function getPassageText(passage: ReadingPassage, { context }: DeckReading): PassageText {
+  const { leadHtml, bodyHtml, question, choices, answerHtml } = passage
   const join = (...lines: (string | undefined)[]) => lines.filter(Boolean).join('\n')
   const lead = extractHtmlText(leadHtml)
 
-  const annotated = answerHtml && extractAnnotatedCode(bodyHtml, config, reading.language)
+  const annotated = answerHtml && extractAnnotatedCode(passage, context.codeFigures)
   if (annotated)
     return { text: extractHtmlText(annotated.code), explanation: join(lead, extractHtmlText(annotated.rest)) }
 

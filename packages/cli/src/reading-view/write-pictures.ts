@@ -1,7 +1,8 @@
 import type { PagePicture, SvgFrame } from './page-picture.ts'
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { projectRoot } from '../log/run-command.ts'
+import { resolveProjectPath } from '#base/paths'
+import content from '#extension/content'
 import { listShownSteps } from './page-picture.ts'
 import { getPictureFile } from './render-picture.ts'
 import { getStandaloneColourCss } from './scene-svg.ts'
@@ -13,9 +14,14 @@ const RE_DIAGRAM_CLASS = / class="[^"]*diagram/
 const TEXT_CSS =
   ':is(.view-still,.picture-step){font:500 18px var(--font-sans);fill:var(--ink)}.night{background:var(--paper)}'
 
+async function readStyles(name: string): Promise<string> {
+  const added = name === 'diagram' && content.diagramStyles ? [content.diagramStyles] : []
+  const paths = [`packages/client/src/styles/${name}.css`, ...added].map(resolveProjectPath)
+  return (await Promise.all(paths.map(path => readFile(path, 'utf8')))).join('')
+}
+
 /** Styles a file that is shown as an image, without JavaScript. Nested CSS has `&`, which XML allows only in CDATA. */
 export async function createStyleTag(svg: string): Promise<string> {
-  const readStyles = (name: string) => readFile(join(projectRoot, `packages/client/src/styles/${name}.css`), 'utf8')
   const sheet = RE_STYLE_SHEET.exec(svg)?.[1]
   const embeddedDiagramCss = RE_DIAGRAM_CLASS.test(svg) ? await readStyles('diagram') : ''
   const css = sheet

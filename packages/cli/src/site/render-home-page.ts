@@ -36,10 +36,10 @@ export interface HomePageOptions {
 /** Longer titles are set smaller. */
 const MAX_SHORT_TITLE = 48
 
-/** Only the talk's night scene works as the panel's image. It is cropped to the pod. */
+/** A cover is the panel's image if it says, in `data-night-crop`, which part of it works on a dark background. */
 function renderCoverArt(svg = ''): string | undefined {
-  if (!/^<svg class="[^"]*\bnight\b/.test(svg)) return undefined
-  return svg.replace(/^<svg[^>]*>/, '<svg viewBox="318 16 630 456" preserveAspectRatio="xMaxYMid" aria-hidden="true">')
+  const [tag, viewBox] = /^<svg[^>]* data-night-crop="([^"]*)"[^>]*>/.exec(svg) ?? []
+  return tag && svg.replace(tag, `<svg viewBox="${viewBox}" preserveAspectRatio="xMaxYMid" aria-hidden="true">`)
 }
 
 function renderPanel(section: HomeSection, hasLogo: boolean, t: MessageFormatter) {

@@ -11,7 +11,7 @@ import { convertFencesToTags } from './fences/named-fences.ts'
 import { readComponentTags, toPascalCase } from './read-component-tags.ts'
 
 interface CaptionedTag {
-  /** Its name, and the value of the prop that selects what it shows: `Street/morning`. */
+  /** Its name, and the value of the prop that selects what it shows: `NAME/VALUE`. */
   id: string
   readCaptions: () => string[] | undefined
 }
@@ -28,16 +28,7 @@ const RE_HTML_NAME = /^[a-z\d]+$/
 const RE_DYNAMIC = /\.vue["']|<component\s|:(?:name|of|tells|view)=|v-bind=/
 
 /** Podium's tags that contain no captioned illustration. */
-const UNCAPTIONED_TAGS = new Set([
-  'CheatSheet',
-  'ClusterMap',
-  'ClusterStrand',
-  'EtcdWatch',
-  'PracticeTask',
-  'Scene',
-  'SchedulerDecision',
-  'SixPictures',
-])
+const UNCAPTIONED_TAGS = new Set([...Object.keys(content.sceneTags ?? {}), ...(content.uncaptionedTags ?? [])])
 
 const taggedDecks = new Map<string, { text: string; tagged: string }>()
 

@@ -9,7 +9,7 @@ import { findNamedDiagram } from '../named-diagrams.ts'
 const RE_DIAGRAM_TAG = /<Diagram\s[^>]*?\bname="([a-z0-9]+(?:-[a-z0-9]+)*)"/g
 
 /**
- * Finds the SVG of each `<Diagram name="ovh-kaas" />`. An article's diagrams are in the deck's images folder. The talk's
+ * Finds the SVG of each `<Diagram name="NAME" />`. An article's diagrams are in the deck's images folder. The talk's
  * diagrams are chosen by deck language, with English as the fallback.
  */
 export function findDrawingFiles(

@@ -32,16 +32,8 @@ b  c
 `
 
 it('moves command output and its explanation to the answers', async () => {
-  const config = { language: 'en', slides: { delete: { component: 'TerminalSession' } } } as never
-  const html = renderHandout(
-    buildReadingView(article, {
-      file: 'a.md',
-      deckConfig: config,
-      highlight: await createCodeHighlighter(['console']),
-    }),
-    around,
-    'a4',
-  )
+  const reading = buildReadingView(article, { file: 'a.md', highlight: await createCodeHighlighter(['console']) })
+  const html = renderHandout(reading, { ...around, codeFigures: new Map([['delete', { isSession: true }]]) }, 'a4')
   const [text, answers] = html.split('class="answers"') as [string, string]
   expect(text).toContain('<b>rm a</b>')
   expect(text).not.toMatch(/Two\.|b {1,2}c/)

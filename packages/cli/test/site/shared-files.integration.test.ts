@@ -86,7 +86,7 @@ it('shows the cover’s credit as text, below the author of an adapted talk', as
 it('shows each language at the root, with its exercises and further study', async () => {
   const exercises = [{ id: 'typo', title: 'A typo', section: 'why' }]
   const chapters = [createChapter('why', { exercises }), createChapter('appendix', { isExtra: true })]
-  const cover = '<svg class="strand night" viewBox="0 0 980 552"><path/></svg>'
+  const cover = '<svg data-night-crop="0 0 630 456" viewBox="0 0 980 552"><path/></svg>'
   const decks = [createDeck('en'), createDeck('fr')]
   const { read } = await writeSite({ decks, hasPlayground: true }, { chapters, cover })
   const [, english, french] = (await read('index.html')).split('<main')

@@ -5,7 +5,7 @@ import { parseCaptions } from './parse-captions.ts'
 
 /**
  * The `captions` in the slide's front matter, or else those that it borrows from the talk.
- * @param key the component's name, and its variant if it has several: `Street/morning`
+ * @param key the component's name, and its variant if it has several: `NAME/VARIANT`
  */
 export function useCaptions(key: string): ComputedRef<string[] | undefined> {
   const { $frontmatter } = useSlideContext()

@@ -22,6 +22,9 @@ export type SlideLookup = (
   path: string,
 ) => { slides: { src: string; title?: string }[]; files?: PublishedFile[] } | { problem: string }
 
+/** Returns undefined unless a custom slide could use a tag. `scene` is the scene that it plays. */
+export type ComponentLookup = (name: string) => { scene?: string } | undefined
+
 /** Resolves a link to another lesson. Returns undefined if it isn't one, and no `href` if its heading is missing. */
 export type LinkLookup = (url: string) => { href?: string } | undefined
 
@@ -78,6 +81,13 @@ export interface CompileOptions {
   findBaseImage?: ImageLookup
   /** Loads hand-written slides. Without it, none are inserted. */
   findSlide?: SlideLookup
+  /**
+   * Copies a hand-written slide with a speaker note above its own, and returns the copy's `src`. Slidev ignores the note
+   * of the slide that imports it. `slideKey` is unique among the slides of all translations.
+   */
+  addSlideNote?: (src: string, note: string, slideKey: string) => string
+  /** Recognizes components, which an article can't use. Without it, most are left out with no warning. */
+  findComponent?: ComponentLookup
   /** Resolves links to other lessons of a course. Without it, only their text is kept. */
   findLink?: LinkLookup
   /** Publishes the files that `downloads` lists. Without it, only the text of their links is kept. */

@@ -182,7 +182,7 @@ export function readCitedArticle(source: string, options: CitedArticleOptions): 
     if ('url' in found && !found.drawing) imageSizes.set(found.url, { width: found.width, height: found.height })
     return found
   }
-  const original = readArticle(source, file, findText, deckConfig?.slides)
+  const original = readArticle(source, file, findText, options)
   const sample = original.tree.children.slice(0, 200).filter(({ type }) => type !== 'code')
   const knownLanguage =
     deckConfig?.language ?? original.meta.language ?? options.language ?? guessLanguage(toPlainText(sample))

@@ -2,7 +2,7 @@
 import type { Root } from 'mdast'
 import type { DeckTool } from '../model/article-meta.ts'
 import type { Article } from '../model/article.ts'
-import type { TextLookup } from '../model/compile-options.ts'
+import type { ComponentLookup, TextLookup } from '../model/compile-options.ts'
 import type { PrivateIds } from './dialects/dialect.ts'
 import type { DialectSelection } from './dialects/select-dialects.ts'
 import type { CollectedContent } from './dialects/shared/collected-content.ts'
@@ -32,6 +32,7 @@ export interface ReadContext extends SharedState {
   describeLine?: (line: number) => string
   /** The heading IDs that have an entry in the deck config. */
   configuredIds: ReadonlySet<string>
+  findComponent?: ComponentLookup
   dialects: DialectSelection
   /** Executable chunks are private unless they set `echo` themselves. */
   hidesChunks: boolean

@@ -1,8 +1,7 @@
 import type { RootContent } from 'mdast'
 import type { ArticleMeta } from '../model/article-meta.ts'
 import type { Article } from '../model/article.ts'
-import type { TextLookup } from '../model/compile-options.ts'
-import type { DeckEntry } from '../model/deck-config.ts'
+import type { CompileOptions, TextLookup } from '../model/compile-options.ts'
 import type { ReadContext } from './context.ts'
 import type { SplitArticle } from './frontmatter/frontmatter.ts'
 import { ArticleError } from '../model/diagnostics.ts'
@@ -45,14 +44,13 @@ export function readArticleMeta(source: string, file: string): ArticleMeta {
  * @param rawSource the whole file
  * @param file the name to use in diagnostics
  * @param findText loads included files; without it, nothing is included
- * @param config slide options by heading id
  * @throws {ArticleError} for invalid frontmatter
  */
 export function readArticle(
   rawSource: string,
   file: string,
   findText: TextLookup = () => undefined,
-  config: DeckEntry['slides'] = {},
+  { deckConfig, findComponent }: Pick<CompileOptions, 'deckConfig' | 'findComponent'> = {},
 ): Article {
   const { text: rawText, urls: embeddedImages } = extractEmbeddedImages(rawSource)
   const source = normalizeSource(rawText)
@@ -70,10 +68,11 @@ export function readArticle(
   if (ignored) report.notify(bodyLine + ignored.line - 1, ignored.message, 'script-not-enabled')
 
   const citations = createCitations(meta, findText, report)
-  const configuredIds = new Set(Object.keys(config).map(key => key.split('/')[0]!))
+  const configuredIds = new Set(Object.keys(deckConfig?.slides ?? {}).map(key => key.split('/')[0]!))
   const context: ReadContext = {
     ...base,
     findText,
+    findComponent,
     hasPrivateText,
     citations,
     configuredIds,

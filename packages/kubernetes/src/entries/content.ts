@@ -16,9 +16,30 @@ const VIEW_CODE = [
   'packages/scenes/src/player',
 ]
 
+/** Listed by name, so that a file that you add to the folder is reported as yours before it is published. */
+const SNIPPETS = [
+  'apply-web.console',
+  'bad-image.console',
+  'cluster-info.console',
+  'delete-pods.console',
+  'drain-node.console',
+  'etcd-keys.txt',
+  'failed-scheduling.console',
+  'mend-image.console',
+  'nodes.yaml',
+  'requests.txt',
+  'svc.yaml',
+  'web.yaml',
+  'workshop.yaml',
+]
+
 const content: ExtensionContent = {
   articles: 'talk/article',
   diagrams: 'talk/diagrams',
+  diagramStyles: 'talk/diagrams/maps.css',
+  sceneTags: { EtcdWatch: 'etcd-watch', SchedulerDecision: 'scheduler-decision' },
+  uncaptionedTags: ['CheatSheet', 'ClusterMap', 'ClusterStrand', 'PracticeTask', 'Scene', 'SixPictures'],
+  codeFiles: SNIPPETS.map(name => `snippets/${name}`),
   illustrations: 'talk/components/illustrations',
   aliases: { 'podium-slides/scene': 'packages/scenes/src/frames/scene-api.ts' },
   getDeckPath: language => (language === 'en' ? 'slides.md' : `slides.${language}.md`),

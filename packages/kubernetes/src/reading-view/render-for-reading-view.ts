@@ -1,5 +1,5 @@
 import type { ReadingViewHooks } from '#cli/extension'
-import type { OfferedExercise, PagePicture, PageStep, ReadableScene } from '#cli/markup'
+import type { CodeFigure, OfferedExercise, PagePicture, PageStep, ReadableScene } from '#cli/markup'
 import type { Language } from '#client/translate'
 import type { ReadingView, SceneScript, TextLookup } from '#compiler'
 import type { DeckEntry, SlideConfig } from '#compiler/config'
@@ -31,6 +31,8 @@ import { renderSceneControls } from './render-scene-controls.ts'
 
 /** Renders the talk's illustrations to SVG, looking them up by the component that a slide names. */
 export interface StaticIllustrations {
+  /** Returns undefined unless the slide's component shows a code block of its section. */
+  describeCode: (slide: SlideConfig, language: string) => CodeFigure | undefined
   /** Returns undefined if the slide's component is not one of the talk's covers. */
   renderCover: (slide: SlideConfig, language: Language) => Promise<string | undefined>
   /** Returns undefined if the slide's component has no static version. */
@@ -50,9 +52,9 @@ export async function loadDefinition(component: string): Promise<IllustrationDef
 /** An illustration without captions gets those that it has in the talk. */
 export async function loadIllustrations(): Promise<StaticIllustrations> {
   const file = resolveProjectPath(ILLUSTRATIONS_FILE)
-  const { render, renderCover } = (await load<{ default: StaticIllustrations }>(file)).default
+  const { render, ...others } = (await load<{ default: StaticIllustrations }>(file)).default
   return {
-    renderCover,
+    ...others,
     render: async (slide, language, captions = findTalkCaptions(slide.component ?? '', slide.props ?? {}, language)) =>
       render(slide, language, captions, await loadDefinition(slide.component ?? '')),
   }
@@ -195,11 +197,21 @@ export const renderForReadingView: ReadingViewHooks['renderForReadingView'] = as
   const language = resolveLanguage(reading.language)
   const cover = context.config?.slides?.cover
   const illustrations = new Map<string, PagePicture>()
+  const codeFigures = new Map<string, CodeFigure>()
+
   for (const { id, config, captions } of reading.passages) {
-    const steps = config.component && (await (await loadIllustrations()).render(config, language, captions))
+    if (!config.component) continue
+    const { render, describeCode } = await loadIllustrations()
+
+    const steps = await render(config, language, captions)
     if (steps) illustrations.set(id, { steps })
+
+    const figure = describeCode(config, reading.language)
+    if (figure) codeFigures.set(id, figure)
   }
+
   return {
+    codeFigures,
     cover: cover?.component ? await (await loadIllustrations()).renderCover(cover, language) : undefined,
     exercises: context.hasPlayground ? getOfferedExercises(reading, language, context.config) : new Map(),
     pictures: new Map([...illustrations, ...(await renderScenes(reading, context))]),

@@ -7,6 +7,7 @@ import '../../styles/all.css'
 // The dev server removes this line and joins the files: see createJoinLayoutStylesPlugin.
 import './layouts.ts'
 import '../../styles/diagram.css'
+import '#extension/diagram.css'
 import '../../styles/drawing.css'
 import '../../styles/reader.css'
 // Not in all.css, because Vite reads a CSS @import from disk and skips the plugin that generates this file.

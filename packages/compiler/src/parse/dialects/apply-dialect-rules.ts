@@ -29,8 +29,9 @@ export function rewriteBlocks(
 }
 
 /** Removes component and template tags, keeping their content. */
-export function rewriteTags(text: string, { dialects, collected }: BodyContext): string {
-  const context = { text, codeAt: createCodeLookup(text, 'parsed'), lineAt: createLineLookup(text), collected }
+export function rewriteTags(text: string, { dialects, collected, findComponent }: BodyContext): string {
+  const codeAt = createCodeLookup(text, 'parsed')
+  const context = { text, codeAt, lineAt: createLineLookup(text), collected, findComponent }
   const edits = dialects.syntaxes.flatMap(({ tags }) => tags?.(context) ?? [])
   return applyEdits(text, edits)
 }

@@ -83,7 +83,7 @@ function findStartWithIndent(text: string, start: number): number {
  * Removes component tags, keeping their children and any title or text prop. `Vec<String>` and `<your-token>` stay
  * text, because they have no closing tag and no props.
  */
-function getComponentEdits({ text, codeAt, lineAt, collected }: TagContext): TextEdit[] {
+function getComponentEdits({ text, codeAt, lineAt, collected, findComponent }: TagContext): TextEdit[] {
   const codeWithoutTagsAt = createCodeLookupWithoutTags(text, codeAt)
   const files = new Map([...text.matchAll(RE_IMPORT)].map(([, name, path]) => [name!, path!.replace(/^@site\//, '/')]))
   const closed = new Set([...text.matchAll(/<\/([A-Z][\w.-]*)\s*>/gi)].map(([, name]) => name!))
@@ -117,7 +117,7 @@ function getComponentEdits({ text, codeAt, lineAt, collected }: TagContext): Tex
     if (address !== undefined && isSelfClosing && isAlone)
       return replaceWith(collectInclude(collected, { address, options: listTagOptions(args, address), tag, line }))
 
-    const message = describePodiumTag(name, args)
+    const message = describePodiumTag(name, args, findComponent)
     if (message && !isInHtmlComment(text, match.index)) collected.componentProblems.push({ line, message })
 
     const image = getTagImage(args)

@@ -1,4 +1,5 @@
 import type { RootContent } from 'mdast'
+import type { ComponentLookup } from '../../model/compile-options.ts'
 import type { TextEdit } from '../../text/apply-edits.ts'
 import type { TreeContext } from '../context.ts'
 import type { CodeLineTest } from '../scanner/find-code.ts'
@@ -62,6 +63,7 @@ export interface TagContext {
   codeAt: SpanLookup
   lineAt: (offset: number) => number
   collected: CollectedContent
+  findComponent?: ComponentLookup
 }
 
 /** A line outside code. */

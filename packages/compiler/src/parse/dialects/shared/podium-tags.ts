@@ -1,59 +1,34 @@
+import type { ComponentLookup } from '../../../model/compile-options.ts'
 import type { LineProblem } from './collected-content.ts'
 import type { TagArguments } from './tag-arguments.ts'
 
 const RE_TAG_START = /<(?=[a-z])/gi
 
-/**
- * Components without a directive, except those whose names other sites use too, such as `Diagram`. The list only words a
- * warning, so it needn't have every illustration.
- */
-const OTHER_COMPONENTS = new Set([
-  'BareMetal',
-  'CloudControllers',
-  'ClusterInfo',
-  'ClusterMap',
-  'ClusterStrand',
-  'ControlLoop',
-  'ControlPlaneOutage',
-  'EtcdKeys',
-  'EtcdQuorum',
-  'ExamPaths',
-  'FirstCard',
-  'FiveChecks',
-  'FourWords',
-  'LandscapeLayers',
-  'MarkedFile',
-  'NodeJars',
-  'OrderOrGoal',
-  'PodStartup',
-  'PowerCut',
-  'ServiceAddress',
-  'SixPictures',
-  'StaticPods',
-  'TerminalSession',
-  'UsageOrRequests',
-  'WhoRunsWhat',
-  'WrongChain',
-])
+/** Other sites use such names too: `Diagram`, `Scene`. */
+const RE_ONE_WORD = /^[A-Z][a-z]*$/
 
 const CUSTOM_SLIDE_FIX = 'put the tag in a custom slide: <!-- slide: file NAME.slide.md -->'
 
 /** Other sites have a `<Scene>` too, so a tag counts only with the prop that Podium's requires. */
 function findDirective(name: string, { named }: TagArguments): string | undefined {
-  if (name === 'EtcdWatch' || name === 'etcd-watch') return 'scene etcd-watch'
-  if (name === 'SchedulerDecision' || name === 'scheduler-decision') return 'scene scheduler-decision'
   if (name === 'Scene' && named.has('name')) return `scene ${named.get('name')}`
   if (name === 'PracticeTask' && named.has('id')) return `exercise ${named.get('id')}`
   return undefined
 }
 
 /** Returns the warning for one of Podium's components in an article, or undefined for any other tag. */
-export function describePodiumTag(name: string, args: TagArguments): string | undefined {
+export function describePodiumTag(
+  name: string,
+  args: TagArguments,
+  findComponent?: ComponentLookup,
+): string | undefined {
   const problem = `<${name}> is left out: an article can't use components`
-  const directive = findDirective(name, args)
+  const component = RE_ONE_WORD.test(name) ? undefined : findComponent?.(name)
+
+  const directive = component?.scene ? `scene ${component.scene}` : findDirective(name, args)
   if (directive) return `${problem}. Write <!-- slide: ${directive} -->, or ${CUSTOM_SLIDE_FIX}`
 
-  return OTHER_COMPONENTS.has(name) ? `${problem}. To show it, ${CUSTOM_SLIDE_FIX}` : undefined
+  return component && `${problem}. To show it, ${CUSTOM_SLIDE_FIX}`
 }
 
 /** Drops the problems of tags in private text, which no slide would show anyway. */

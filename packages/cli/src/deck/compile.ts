@@ -27,6 +27,7 @@ import { getDeckOutputPath, loadBuiltInProject, resolveArticle, selectDecks } fr
 import { redrawChangedDiagrams } from './redraw-diagrams.ts'
 import { getDeckName, toSafeFileName } from './safe-file-name.ts'
 import { draftDeck } from './save-deck.ts'
+import { selectDownloads } from './select-downloads.ts'
 import { summarizeCodeFiles } from './summarize-code-files.ts'
 import { summarizeEditedDeck } from './summarize-edited-deck.ts'
 import { summarizeText } from './summarize-text.ts'
@@ -75,11 +76,13 @@ export async function compileArticle(input: string | ArticleSource, options: Art
   const deckDraft = await draftDeck(compiled, files, options)
 
   const handWritten = new Map(lookups.customSlides.sources)
-  if (committed && deckDraft.edits) handWritten.set(committed.path, deckDraft.edits.text)
+  // A version's problems are fixed in the deck that it is made from.
+  const editedPath = deckDraft.edits && committed?.path
+  if (editedPath) handWritten.set(editedPath, deckDraft.edits!.text)
   const fences = await drawEditedFences(deckDraft.editedText, output, { check })
   const tagWarnings = await checkHandWrittenFiles(handWritten, {
-    entry: output,
-    text: deckDraft.editedText ?? deckDraft.text,
+    entry: editedPath ?? output,
+    text: deckDraft.text,
     language: deck.language,
     assets,
     slidevRoots: [...lookups.customSlides.roots],
@@ -130,7 +133,7 @@ export async function compileArticle(input: string | ArticleSource, options: Art
     links: deck.links,
     linkTargets: deck.linkTargets,
     dependencies,
-    downloads: Object.fromEntries(downloads.published),
+    downloads: selectDownloads(compiled, edits),
     slidevRoots: [...lookups.customSlides.roots],
     citedArticle: sources.citedArticle,
     outline:

@@ -4,7 +4,7 @@ import { cleanText } from '#client/prerender'
 import { formatDuration } from '#compiler/timing'
 import { listSlideTimings, restoreDeck } from '../slidev/restore-deck.ts'
 
-type DeckSummary = Partial<Pick<CompiledDeck, 'title' | 'slides' | 'duration'>>
+type DeckSummary = Partial<Pick<CompiledDeck, 'title' | 'slides' | 'minutes' | 'duration'>>
 
 /** Returns what the edits of a committed deck may have changed. */
 export async function summarizeEditedDeck(text: string, path: string): Promise<DeckSummary> {
@@ -16,6 +16,6 @@ export async function summarizeEditedDeck(text: string, path: string): Promise<D
   return {
     ...(title && { title }),
     slides: keys.filter(({ hide, disabled }) => !hide && !disabled).length,
-    duration: timing && formatDuration(timing.total),
+    ...(timing && { minutes: Math.round(timing.total / 30) / 2, duration: formatDuration(timing.total) }),
   }
 }

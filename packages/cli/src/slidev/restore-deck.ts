@@ -6,10 +6,14 @@ import { readFile } from 'node:fs/promises'
 import { basename, dirname, resolve } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { load } from '@slidev/parser/fs'
+import { resolveProjectPath } from '#base/paths'
 import extension from '#extension'
+import { hashName, readMergeBase } from '../deck/merge/merge-base.ts'
 import { replaceRedrawnPictures } from '../migrations/replace-redrawn-pictures.ts'
+import { hashValue } from './checksum-block.ts'
 import { createFenceContext, restoreFences } from './fences/restore-fences.ts'
 import { followEditedHeadings } from './follow-edited-headings.ts'
+import { followRemovedSlides } from './follow-removed-slides.ts'
 import { parseDeck } from './parse-deck.ts'
 
 /** The headmatter of a deck that takes its theme tokens and redirects from the config. */
@@ -85,17 +89,35 @@ export async function listRunningTimes(slides: readonly Record<string, any>[]): 
   return timings.map(timing => (timing.duration ? formatTiming(timing, slides[0]!.lang ?? 'en') : ''))
 }
 
+/** Gives the presenter's timer the time of the slides as they are now, unless its `duration` was edited. */
+async function restoreDuration(slides: Record<string, any>[], deck: string): Promise<void> {
+  const headmatter = slides[0]!
+  const [base] = readMergeBase(deck)?.slides.values() ?? []
+  const isGenerated = base?.get(hashName('duration')) === hashValue(JSON.stringify([headmatter.duration]))
+  const [timing] = await listSlideTimings(slides)
+  if (!timing || !isGenerated) return
+
+  // The compiler rounds to half a minute.
+  const minutes = Math.round(timing.total / 30) / 2
+  if (minutes > 0 && Math.abs(timing.total - headmatter.totalMinutes * 60) > 30)
+    Object.assign(headmatter, { duration: `${minutes}min`, totalMinutes: minutes })
+}
+
 /** Restores a committed deck's theme, redirects, titles, running times and diagrams. Returns any other deck as it is. */
 export async function restoreDeck(text: string, path: string): Promise<string> {
   if (!isCompactDeck(text)) return text
   const slides = parseDeck(text, path)
+  const entry = await findDeckEntry(path, slides[0]!.frontmatter.lang)
   followEditedHeadings(slides, text)
+  followRemovedSlides(slides, text, entry && resolveProjectPath(entry.article))
 
   const context = createFenceContext(slides[0]!.frontmatter, path)
   for (const slide of slides) slide.content = restoreFences(replaceRedrawnPictures(slide.content), context)
 
   slides[0]!.frontmatter = await restoreHeadmatter(slides[0]!.frontmatter, path)
-  const times = await listRunningTimes(slides.map(({ frontmatter }) => frontmatter))
+  const frontmatters = slides.map(({ frontmatter }) => frontmatter)
+  await restoreDuration(frontmatters, text)
+  const times = await listRunningTimes(frontmatters)
   return slides.map((slide, at) => restoreSlide(slide, times[at]!)).join('\n')
 }
 

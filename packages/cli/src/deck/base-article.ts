@@ -1,4 +1,4 @@
-import type { AssetRequests, BaseArticle, IllustrationRequest, TextLookup } from '#compiler'
+import type { AssetRequests, BaseArticle, TextLookup } from '#compiler'
 import type { DeckEntry } from '#compiler/config'
 import type { ArticleSource } from './project-config.ts'
 import { basename, relative } from 'node:path'
@@ -12,8 +12,9 @@ import { createSiteResolver } from './resolve-site-generator-paths.ts'
 /** The built-in talk, as the base of an article with `extends:`. */
 export interface LoadedBase {
   base: BaseArticle
-  /** From its directives. */
-  requests: IllustrationRequest[]
+  /** Its scenes, diagrams and custom slides. */
+  assets: AssetRequests
+  path: string
   /** Its path in messages. */
   name: string
   /** Its deck config, overridden by the article's. */
@@ -31,14 +32,17 @@ interface ParsedBase {
   assets: AssetRequests
 }
 
-/** Keeps the talk's recordings apart from the author's, which may have the same name. */
-const BASE_PREFIX = 'podium:'
+/** Keeps the talk's recordings and custom slides apart from the author's, which may have the same name. */
+export const BASE_PREFIX = 'podium:/'
 
 /** By path. The talk is parsed once, however often the article that extends it is saved. */
 const parsedBases = new Map<string, ParsedBase>()
 
 async function readBase(path: string, file: string): Promise<ParsedBase> {
-  const source = (await readSource(path, file)).source.replaceAll(/<!--\s*slide: recording /g, `$&${BASE_PREFIX}`)
+  const source = (await readSource(path, file)).source.replaceAll(
+    /<!--\s*slide: (?:recording|file) /g,
+    `$&${BASE_PREFIX}`,
+  )
   let parsed = parsedBases.get(path)
   if (parsed?.base.source !== source) {
     const findText = createTextLookup(path)
@@ -75,7 +79,8 @@ export async function loadBaseArticle(
   const languages = decks.map(deck => deck.config.language).join(' or ')
   return {
     base,
-    requests: assets.requests,
+    assets,
+    path,
     name: relative('.', path),
     config: {
       ...config,

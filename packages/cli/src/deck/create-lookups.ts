@@ -4,6 +4,7 @@ import type { DeckSources } from './load-deck-sources.ts'
 import { Buffer } from 'node:buffer'
 import { basename, dirname, join } from 'node:path'
 import { listPhotoUrls } from '#client/pictures'
+import { createBaseImageLookup } from './base-assets.ts'
 import { createSlideLookup } from './custom-slide-lookup.ts'
 import { createFontLookup } from './font-lookup.ts'
 import { createImageLookup } from './image-lookup.ts'
@@ -12,7 +13,8 @@ import { createSiteResolver } from './resolve-site-generator-paths.ts'
 
 /** How the compiler finds the files that an article names, and what it has asked for so far. */
 export interface DeckLookups {
-  finders: Required<Pick<CompileOptions, 'findImage' | 'findFont' | 'findText' | 'findSlide'>>
+  finders: Required<Pick<CompileOptions, 'findImage' | 'findFont' | 'findText' | 'findSlide'>> &
+    Pick<CompileOptions, 'findBaseImage' | 'addSlideNote'>
   customSlides: Pick<CustomSlides, 'load' | 'sources' | 'roots' | 'dependencies'>
   listDependencies: () => string[]
   /** The files to write beside the deck, without the images of hidden slides. */
@@ -29,16 +31,18 @@ export function createLookups({ path, embedded, extended, cited }: DeckSources, 
   const fonts = owners.map(owner => createFontLookup(owner.path, output))
   const textFiles = createSiteResolver(path)
   const findOwnText = createTextLookup(path, textFiles)
-  const customSlides = createSlideLookup(path, output)
+  const customSlides = createSlideLookup(path, output, extended?.path)
   const findShownDrawings = (deckText: string) =>
     images.flatMap(({ drawings }) => [...drawings]).filter(([name]) => deckText.includes(name))
 
   return {
     finders: {
       findImage: chainLookups(images),
+      findBaseImage: createBaseImageLookup(images[0]!, extended, output),
       findFont: chainLookups(fonts),
       findText: extended?.extendLookup(findOwnText) ?? findOwnText,
       findSlide: customSlides.find,
+      addSlideNote: customSlides.addNote,
     },
     customSlides,
     listDependencies: () => [

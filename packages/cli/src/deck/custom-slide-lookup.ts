@@ -1,5 +1,5 @@
 import type { SourceSlideInfo } from '@slidev/types'
-import type { PublishedFile, SlideLookup } from '#compiler'
+import type { CompileOptions, PublishedFile, SlideLookup } from '#compiler'
 import type { TagHooks } from '../extension.ts'
 import { Buffer } from 'node:buffer'
 import { createHash } from 'node:crypto'
@@ -8,9 +8,11 @@ import { basename, dirname, extname, join, relative, sep } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { hashContent } from '#base/cache'
 import { ArticleError, decodeArticle } from '#compiler'
+import { PASSAGE_RULE } from '#compiler/notes'
 import { RE_CROP } from '#compiler/photos'
 import { decodeIncludedText, decodeUrl } from '#compiler/utils'
 import { readLatin1, stripDataUrl, stripMediaMetadata } from '#formats/images'
+import { BASE_PREFIX } from './base-article.ts'
 import { createImportStub } from './create-stubs.ts'
 import { cropSlideImage } from './crop-slide-image.ts'
 import { findSlideCode } from './find-slide-code.ts'
@@ -25,6 +27,7 @@ export interface CustomSlides {
   /** Reads the files that the slides' props name, which `find` can't wait for. Without it, props stay as they are. */
   load: (urls: readonly string[], hooks: TagHooks | undefined) => Promise<void>
   find: SlideLookup
+  addNote: CompileOptions['addSlideNote']
   files: Map<string, Uint8Array>
   dependencies: Set<string>
   /** The custom slide files that have a visible slide (absolute path → decoded text). */
@@ -60,9 +63,14 @@ const RE_FILE_REFERENCE =
  * refer to. Files named in their front matter go to public/own/.
  * @param article path of the article
  * @param deck path of the deck
+ * @param baseArticle path of the article that it extends
  */
-export function createSlideLookup(article: string, deck: string): CustomSlides {
+export function createSlideLookup(article: string, deck: string, baseArticle?: string): CustomSlides {
   const site = createSiteResolver(article)
+  const findSlideFile = (url: string) =>
+    baseArticle && url.startsWith(BASE_PREFIX)
+      ? createSiteResolver(baseArticle).findInProject(url.slice(BASE_PREFIX.length))
+      : site.findInProject(url)
   const files = new Map<string, Uint8Array>()
   const dependencies = new Set<string>()
   const sources = new Map<string, string>()
@@ -185,7 +193,7 @@ export function createSlideLookup(article: string, deck: string): CustomSlides {
   }
 
   const load: CustomSlides['load'] = async (urls, hooks) => {
-    const paths = urls.filter(url => url.endsWith('.slide.md')).flatMap(url => site.findInProject(url) ?? [])
+    const paths = urls.filter(url => url.endsWith('.slide.md')).flatMap(url => findSlideFile(url) ?? [])
 
     for (const path of new Set(paths)) {
       const written = readSlideFile(path, warnings)
@@ -201,7 +209,7 @@ export function createSlideLookup(article: string, deck: string): CustomSlides {
 
   const find: SlideLookup = url => {
     if (!url.endsWith('.slide.md')) return { problem: 'is not a custom slide. Its name must end in .slide.md' }
-    const path = site.findInProject(url)
+    const path = findSlideFile(url)
     if (!path) return { problem: 'not found. Put the file next to the article, or fix the path' }
     dependencies.add(path)
     const written = loaded.get(path)?.written ?? readSlideFile(path, warnings)
@@ -237,7 +245,16 @@ export function createSlideLookup(article: string, deck: string): CustomSlides {
     }
     return { slides: visible, files: [own, ...snippets.values()] }
   }
-  return { load, find, files, dependencies, sources, roots, warnings }
+
+  const addNote: CustomSlides['addNote'] = (src, note, slideKey) => {
+    const [copy = '', number] = src.split('#')
+    const text = new TextDecoder().decode(files.get(join(dirname(deck), copy)))
+    const annotated = `${dirname(copy)}/${hashContent(slideKey).slice(0, 8)}-${basename(copy)}`
+
+    files.set(join(dirname(deck), annotated), Buffer.from(prependNote(text, Number(number) - 1, note)))
+    return `${annotated}#${number}`
+  }
+  return { load, find, addNote, files, dependencies, sources, roots, warnings }
 }
 
 /**
@@ -253,6 +270,19 @@ function removePrivateContent(text: string, slides: SourceSlideInfo[], code: str
     lines.splice(start, end - start, copy)
   }
   return lines.join('\n')
+}
+
+function prependNote(text: string, index: number, added: string): string {
+  const { contentStart, end, content, note } = parseSync(text, '').slides[index]!
+  // Exports leave out what follows the rule that ends a script.
+  const rule = added.endsWith(PASSAGE_RULE) ? PASSAGE_RULE : ''
+  const parts = [added.slice(0, added.length - rule.length).trim(), note, rule].filter(Boolean)
+
+  const body = `\n${content}\n\n<!--\n${parts.join('\n\n')}\n-->\n`
+  return text
+    .split('\n')
+    .toSpliced(contentStart, end - contentStart, body)
+    .join('\n')
 }
 
 function blankHiddenSlides(text: string, slides: SourceSlideInfo[]): string {

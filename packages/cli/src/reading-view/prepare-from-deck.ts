@@ -12,6 +12,7 @@ import { listPhotoUrls } from '#client/pictures'
 import { collectAssetRequests } from '#compiler'
 import { EMPTY_ARTICLE } from '#compiler/outline'
 import { loadBaseArticle } from '../deck/base-article.ts'
+import { addBaseDiagrams, createBaseImageLookup } from '../deck/base-assets.ts'
 import { createImageLookup } from '../deck/image-lookup.ts'
 import { createTextLookup } from '../deck/include-lookup.ts'
 import { readMergeBase } from '../deck/merge/merge-base.ts'
@@ -71,11 +72,12 @@ export async function prepareDeckReading(
   const { source, embedded } = outline?.standalone ? { source: EMPTY_ARTICLE } : await readSource(path, article)
   const language = outline?.articleLanguage ?? deckLanguage
   const page = join(dirname(entry), 'index.html')
-  const { find, files, drawings } = createImageLookup(path, page, embedded)
+  const imageFiles = createImageLookup(path, page, embedded)
+  const { find, files, drawings } = imageFiles
   const extended = await loadBaseArticle(source, { article, config }, language)
   const findText = extended?.extendLookup(createTextLookup(path)) ?? createTextLookup(path)
   const requests = collectAssetRequests(source, article, findText).diagrams
-  const drawn = await renderArticleDiagrams(requests, article, page, path)
+  const drawn = await addBaseDiagrams(await renderArticleDiagrams(requests, article, page, path), extended, page)
   const compiled = await readSlides(entry)
   const deck = compiled.map(({ frontmatter }) => frontmatter)
   const slides = indexSlides(deck, citedArticle !== undefined)
@@ -93,6 +95,7 @@ export async function prepareDeckReading(
     deckConfig: extended?.config ?? config,
     base: extended?.base,
     findImage: find,
+    findBaseImage: createBaseImageLookup(imageFiles, extended, page),
     findText,
     lessonLinks: lesson?.links,
     downloads: located.downloads,

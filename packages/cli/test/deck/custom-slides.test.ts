@@ -7,6 +7,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest'
 import { resolveProjectPath } from '#base/paths'
 import { compileArticle } from '../../src/deck/compile.ts'
 import { createSlideLookup } from '../../src/deck/custom-slide-lookup.ts'
+import { loadSlides } from '../../src/slidev/restore-deck.ts'
 
 let folder: string
 beforeEach(() => {
@@ -135,4 +136,26 @@ it('rejects markers in custom slides, their snippets and drawings, unless they a
     'error a.drawing.svg:2',
   ])
   expect(JSON.stringify(leaks)).not.toContain('ZQ')
+})
+
+it('gives a custom slide the script of a section that has nothing else', async () => {
+  const section = (name: string) =>
+    `## ${name}\n\n<!-- script: About ${name}. [click] More. -->\n\n<!-- slide: file a.slide.md -->\n\n`
+  writeFileSync(
+    join(folder, 'a.slide.md'),
+    '---\nlayout: center\n---\n\n# One\n\n<!-- Its own note. -->\n\n---\n\n# Two\n',
+  )
+  writeFileSync(
+    join(folder, 'talk.md'),
+    `---\ntitle: Talk\nscript: true\n---\n\n${section('Frogs')}${section('Toads')}`,
+  )
+
+  const { entry, problems } = await compileArticle(join(folder, 'talk.md'), { outDir: join(folder, 'deck') })
+  const slides = (await loadSlides(entry)).slice(1, -1)
+
+  expect(problems).toEqual([])
+  expect(slides.map(({ content }) => content)).toEqual(['# One', '# Two', '# One', '# Two'])
+  expect(slides[0]).toMatchObject({ frontmatter: { layout: 'center', routeAlias: 'frogs' } })
+  expect(slides[0]!.note).toMatch(/^About Frogs.*\[click\] More.*Its own note/s)
+  expect(slides[2]!.note).toMatch(/^About Toads/)
 })

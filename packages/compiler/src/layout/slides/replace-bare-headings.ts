@@ -1,14 +1,17 @@
 import type { Section } from '../../model/section.ts'
 import type { Slide } from '../../model/slide.ts'
 import type { TransformContext } from '../transform-context.ts'
+import { isAuthorNote, isScript } from '../../model/scripts.ts'
 
 /** Options that don't need the heading's own slide. Every slide that is added to the talk has the last two. */
 const TIMING_OPTIONS = ['minutes', 'clock', 'isOwn']
 
-/** A custom slide can't take over another slide's notes and options, or an outline's citations. */
-function hasAdditions({ config, directives = [], notes, mergedIds, isVerbatim = false }: Slide): boolean {
+/** A custom slide can't take over another slide's options and answers, or an outline's citations. */
+function hasAdditions(slide: Slide, { options }: TransformContext): boolean {
+  const { config, directives = [], notes, mergedIds, isVerbatim = false } = slide
+  const hasOtherNotes = notes.some(block => !options.addSlideNote || !(isScript(block) || isAuthorNote(block)))
   const hasOptions = Object.keys(config).some(key => !TIMING_OPTIONS.includes(key))
-  return isVerbatim || hasOptions || directives.length > 0 || notes.length > 0 || mergedIds !== undefined
+  return isVerbatim || hasOptions || directives.length > 0 || hasOtherNotes || mergedIds !== undefined
 }
 
 /** Returns the section of a custom slide, if it has a heading and no other content. */
@@ -30,6 +33,7 @@ function replaceHeading(heading: Slide, custom: Slide, section: Section): Slide 
     headingId: section.id,
     title: section.title,
     config: heading.config,
+    notes: heading.notes,
   }
 }
 
@@ -46,7 +50,8 @@ export function replaceBareHeadings(slides: Slide[], context: TransformContext):
 
     const custom = { ...slide, section: section.above }
     const previous = result.at(-1)
-    const followsHeading = previous?.id === section.id && previous.file === undefined && !hasAdditions(previous)
+    const followsHeading =
+      previous?.id === section.id && previous.file === undefined && !hasAdditions(previous, context)
     result.push(followsHeading ? replaceHeading(result.pop()!, custom, section) : custom)
   }
 

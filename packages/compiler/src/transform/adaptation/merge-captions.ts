@@ -64,8 +64,10 @@ export function mergeCaptions(merge: SectionMerge): void {
     own.blocks = own.blocks.map(block => (block === list ? mergeLists(list, stockList, merge) : block))
   } else if (config.lead === 'below') {
     replaceLead(list, merge)
-  } else if (id === 'cover') {
-    const message = 'slide: captions has no effect on the cover. Set description in the front matter instead'
+  } else if (id === 'cover' || (config.component && config.steps)) {
+    // An illustration without stock captions fills its slide.
+    own.blocks = own.blocks.filter(block => block !== list)
+    const message = `slide: captions has no effect, because ${id} has no room for any. Remove the list`
     own.article.report.warn(getStartLine(list, own.article), message, 'directive-not-applied')
   }
 }

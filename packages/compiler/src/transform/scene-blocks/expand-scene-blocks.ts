@@ -3,7 +3,7 @@ import type { Article } from '../../model/article.ts'
 import type { Json } from '../../model/deck-config.ts'
 import type { PositionedDirective } from '../../model/directive.ts'
 import type { SceneScript } from './parse-scene-block.ts'
-import { getBlockKind } from '../../model/blocks.ts'
+import { getBlockKind, isCaptionList } from '../../model/blocks.ts'
 import { ArticleError } from '../../model/diagnostics.ts'
 import { createText, getStartLine } from '../../model/nodes.ts'
 import { findNodes, hasNode } from '../../model/tree.ts'
@@ -23,7 +23,7 @@ function isSceneBlock(node: Nodes): node is Code {
 
 /** Whether a block can share its section with a scene. Its text then goes to the notes and the reading view. */
 function isText(block: RootContent): boolean {
-  if (block.type === 'html' || block.data?.private || block.data?.isCaptions) return true
+  if (block.type === 'html' || block.data?.private || isCaptionList(block)) return true
   return ['prose', 'aside'].includes(getBlockKind(block))
 }
 

@@ -337,12 +337,13 @@ const importance = [
 
 /** The slides whose terms, clues or questions a script uses without explaining them. */
 const needs: Record<string, string[]> = {
+  'the-thread': ['four-words'],
   'two-layers': ['hub', 'the-thread'],
   'control-loop': ['two-layers'],
   'which-node': ['map-scheduler', 'api-request'],
   'worker-node': ['four-words'],
   'the-service': ['lab-cluster'],
-  'rolling-update': ['four-words', 'the-thread'],
+  'rolling-update': ['the-thread'],
   'cloud-tasks': ['two-doors', 'first-visit'],
   'map-solutions': ['cloud-tasks'],
   'who-runs-what': ['map-solutions'],

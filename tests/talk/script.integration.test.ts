@@ -11,11 +11,17 @@ import { compileSources } from '../../packages/cli/src/deck/compile-sources.ts'
 
 const ENTRY = resolveProjectPath('unwritten.md')
 
-async function compileTalk(config: DeckEntry, { short = false, addition = '' } = {}): Promise<Deck> {
+interface TalkOptions {
+  short?: boolean
+  minutes?: number
+  addition?: string
+}
+
+async function compileTalk(config: DeckEntry, { addition = '', ...version }: TalkOptions = {}): Promise<Deck> {
   const path = resolveProjectPath(config.article)
   const source = readFileSync(path, 'utf8').replace(/^## .*\{#cncf\}$/m, heading => addition + heading)
   const sources = { article: config.article, path, source, config, sourceWarnings: [] }
-  return (await compileSources(sources, ENTRY, { outDir: projectRoot, short })).deck
+  return (await compileSources(sources, ENTRY, { outDir: projectRoot, ...version })).deck
 }
 
 /** The talk's own scripts name their pictures, unlike those of an instructor's slides. */
@@ -64,6 +70,24 @@ describe.each(talk.decks)('the talk’s script ($language)', config => {
   it('takes at most 40 minutes, or 18 with --short', async () => {
     expect(sumMinutes(deck)).toBeLessThanOrEqual(40)
     expect(sumMinutes(await compileTalk(config, { short: true }))).toBeLessThanOrEqual(18)
+  })
+
+  it.each([20, 25, 30])('fills %d minutes, with an added slide and all that each slide needs', async minutes => {
+    const { slides, warnings } = await compileTalk(config, { minutes, addition: '## Mine {#mine}\n\n**Back up.**\n\n' })
+    const ids = slides.map(({ id }) => id)
+    const talkSlides = slides.slice(0, ids.indexOf('end') + 1)
+    const seconds = talkSlides.reduce((total, slide) => total + Math.round(getSlideMinutes(slide) * 60), 0)
+
+    expect(warnings).toEqual([])
+    expect(seconds).toBeLessThanOrEqual(minutes * 60)
+    expect(seconds).toBeGreaterThan((minutes - 1) * 60)
+    expect(ids).toEqual(expect.arrayContaining(['mine', 'four-words', 'api-request', 'who-got-up', 'cheat-sheet']))
+    expect(ids).toEqual(expect.arrayContaining(slides.flatMap(({ config }) => config.needs ?? [])))
+  })
+
+  it('ranks each slide that isn’t in the short version', () => {
+    const unranked = listScriptedSlides(deck).filter(({ config }) => !config.short && config.priority === undefined)
+    expect(unranked.map(({ id }) => id)).toEqual(['cover', 'end'])
   })
 
   it('gives an added slide a minute, and keeps the others’ times', async () => {

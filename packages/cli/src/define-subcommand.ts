@@ -204,7 +204,7 @@ export const deckArgs = {
   'minutes': {
     type: 'string',
     valueHint: 'number',
-    description: 'Shorten an article to this speaking time by dropping slides',
+    description: 'Drop slides until the talk fits this speaking time, or else fail',
   },
   'download-images': { type: 'boolean', description: 'Save remote images in downloaded-images/ next to the article' },
   'strict': { type: 'boolean', description: 'Treat warnings as errors' },

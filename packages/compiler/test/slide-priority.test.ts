@@ -1,5 +1,6 @@
 import type { CompileOptions } from '../src/model/compile-options.ts'
 import type { SlideConfig } from '../src/model/deck-config.ts'
+import { parseSync } from '@slidev/parser'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { compile } from '../src/compile.ts'
@@ -32,7 +33,11 @@ Routes cross.
 
 Buses sleep.
 
-<!-- slide: end -->
+## Goodbye
+
+<!-- slide: end Thanks -->
+
+See you.
 
 ## Extra {#extra}
 
@@ -91,11 +96,22 @@ describe('--minutes with priorities', () => {
     expect(notices).toMatchObject([{ message: expect.stringContaining('removed: terms, fares, depot.') }])
   })
 
-  it('drops the divider of a chapter that has no slide left', () => {
-    const source = TALK.replace('## Routes', '## Places\n\n### Routes').replace('## Depot', '### Depot')
+  it('gives the speaker no cues from a dropped slide', () => {
+    const source = TALK.replace('Fares rise.', `Fares rise. ${'They rise again every single year. '.repeat(30)}`)
+    const { slides } = parseSync(compileTalk(source, { minutes: 1 }).text, 'slides.md')
 
-    expect(compileTalk(source, { minutes: 4 }).ids).toBe('cover start terms fares end extra')
-    expect(compileTalk(source, { minutes: 60 }).ids).toContain('places routes depot')
+    expect(slides[1]!.note).toContain('Fares rise.')
+    expect(slides[1]!.note).not.toMatch(/^- /m)
+  })
+
+  it('drops the divider of a chapter that has no slide left', () => {
+    const chapters =
+      '## Prices\n\n### Start\n\nA.\n\n### Terms\n\nB.\n\n## Places\n\n### Routes\n\nC.\n\n### Depot\n\nD.'
+    const source = `# Buses\n\n${chapters}\n\n## Break\n`
+    const slides = { start: { short: true }, routes: { minutes: 9, priority: 1 }, depot: { minutes: 9, priority: 2 } }
+
+    expect(compileTalk(source, { minutes: 5 }, slides).ids).toBe('cover prices start terms break end')
+    expect(compileTalk(source, { minutes: 60 }, slides).ids).toBe(compileTalk(source, {}, slides).ids)
   })
 
   it('reports a need that matches no heading', () => {
@@ -118,6 +134,16 @@ describe('--minutes in a file that extends a talk', () => {
     expect(adapt(marked, { minutes: 4 }).ids).toBe('cover start terms fares end extra')
     expect(adapt(marked, { minutes: 60, short: true }).ids).toBe('cover start terms fares end')
     expect(adapt(marked, { minutes: 3 }).warnings.filter(isWrongResult)).toHaveLength(1)
+  })
+
+  it('has an added custom slide in the short version only if its section is marked', () => {
+    const findSlide = (path: string) => ({ slides: [{ src: `./${path}#1` }] })
+    const body = [
+      '## Lab {#lab}\n\n<!-- slide: after cover -->\n<!-- slide: file lab.slide.md -->',
+      '## Demo {#demo}\n\n<!-- slide: after start, short -->\n\nWatch.\n\n<!-- slide: file ride.slide.md -->',
+    ].join('\n\n')
+
+    expect(adapt(body, { short: true, findSlide }).ids).toBe('cover start demo ride end')
   })
 
   it('drops a stock slide that was reworded, or moved out of the appendix', () => {

@@ -125,6 +125,8 @@ declare module 'mdast' {
     excerpt?: boolean
     /** Appears in the notes only, not on a slide. */
     skipped?: boolean
+    /** It is in the notes because `--minutes` dropped its slide. */
+    isDropped?: true
     /** The caption of the image above it. */
     caption?: boolean
     /** A single-item list that introduces the blocks after it. */

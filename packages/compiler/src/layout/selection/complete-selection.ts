@@ -24,8 +24,10 @@ function listChapter(slides: Slide[], index: number): Slide[] {
   const divider = slides[index]!
   if (getRole(divider) !== 'divider') return []
 
+  // A heading that was added to another author's talk opens only its subsections.
+  const isBoundary = (next: Slide) => getRole(next) === 'divider' || divider.config.isOwn
   const following = slides.slice(index + 1)
-  const end = following.findIndex(next => getRole(next) === 'divider' && next.section.length <= divider.section.length)
+  const end = following.findIndex(next => isBoundary(next) && next.section.length <= divider.section.length)
   return end < 0 ? following : following.slice(0, end)
 }
 

@@ -20,10 +20,12 @@ export function hasPriorities({ deckConfig }: CompileOptions): boolean {
 }
 
 /** Whether `completeSelection` decides about a slide. */
-function isAutomatic(slide: Slide): boolean {
+function isAutomatic(slide: Slide, next: Slide | undefined): boolean {
   const role = getRole(slide)
-  const isBareDivider = role === 'divider' && slide.body.length === 0 && !slide.config.isOwn && !isPinned(slide)
-  return role === 'cover' || role === 'ending' || isBareDivider
+  if (role !== 'divider') return role === 'cover' || role === 'ending'
+
+  const hasSubsections = next !== undefined && next.section.length > slide.section.length
+  return hasSubsections && slide.body.length === 0 && !slide.config.isOwn && !isPinned(slide)
 }
 
 function getPriority(slides: Slide[], { base }: CompileOptions): number | undefined {
@@ -38,7 +40,7 @@ function getPriority(slides: Slide[], { base }: CompileOptions): number | undefi
 }
 
 function rankSections(talk: Slide[], options: CompileOptions): RankedSection[] {
-  const content = talk.filter(slide => !isAutomatic(slide))
+  const content = talk.filter((slide, index) => !isAutomatic(slide, talk[index + 1]))
   const ids = new Set(content.map(({ id }) => id.split('/')[0]!))
 
   return Array.from(ids, id => {

@@ -1,7 +1,7 @@
 import type { Slide } from '../../model/slide.ts'
 import type { TransformContext } from '../transform-context.ts'
 import type { Drop } from './order-drops.ts'
-import { toPlainText } from '../../model/nodes.ts'
+import { toPlainText, withData } from '../../model/nodes.ts'
 import { isScript } from '../../model/scripts.ts'
 import { findPartitionPoint } from '../../text/partition-point.ts'
 import { getRole } from '../layouts/registry.ts'
@@ -40,6 +40,14 @@ function applyDrops(slides: Slide[], drops: Drop[], language: string): Remaining
   })
 }
 
+function appendDropped(dropped: Slide, previous: Slide): Slide {
+  // Its script and its answer would become the previous slide's, and lengthen it.
+  const notes = dropped.notes.filter(block => !isScript(block) && !block.data?.answer)
+  const moved = moveToNotes({ ...dropped, notes }, { ...previous, notes: [] }).notes
+
+  return { ...previous, notes: [...previous.notes, ...moved.map(block => withData(block, { isDropped: true }))] }
+}
+
 /** A dropped slide's URL leads to the previous slide of its section, or else to the next slide. */
 function closeGaps(slides: Slide[], remaining: Remaining): Slide[] {
   const kept: Slide[] = []
@@ -56,9 +64,7 @@ function closeGaps(slides: Slide[], remaining: Remaining): Slide[] {
 
     const aliases = previous.id === slide.id ? previous.droppedAliases : waiting
     aliases?.push(slide.alias)
-    // Its script and its answer would become the previous slide's, and lengthen it.
-    const notes = slide.notes.filter(block => !isScript(block) && !block.data?.answer)
-    kept[kept.length - 1] = moveToNotes({ ...slide, notes }, previous)
+    kept[kept.length - 1] = appendDropped(slide, previous)
   }
 
   kept.at(-1)?.droppedAliases?.push(...waiting)

@@ -21,8 +21,10 @@ export function getCustomSlideName(file: string): string {
 }
 
 /** Inserts hand-written Slidev slides after the slide that has the `slide: file` directive. */
-export function insertCustomSlides(slides: Slide[], { article, report, options }: TransformContext): Slide[] {
-  if (options.short) return slides
+export function insertCustomSlides(
+  slides: Slide[],
+  { article, report, options, structure }: TransformContext,
+): Slide[] {
   return article.directives.reduce((all, { file, line }) => {
     const found = file === undefined ? undefined : options.findSlide?.(file)
     if (file === undefined || !found) return all
@@ -31,6 +33,9 @@ export function insertCustomSlides(slides: Slide[], { article, report, options }
       return all
     }
     const at = all.findLastIndex(({ layout, source }) => getRole({ layout }) !== 'ending' && source.first <= line)
+    const owner = structure.sections.findLast(({ firstLine }) => firstLine <= line)
+    if (options.short && !slides.some(({ id, config }) => config.short && id === owner?.id)) return all
+
     const name = getCustomSlideName(file)
     const { section } = all[at]!
     // A marker doesn't hide a custom slide, but its author may have meant that, so no other output gets its content.

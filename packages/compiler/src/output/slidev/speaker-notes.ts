@@ -42,8 +42,8 @@ export function serializeNotes(slide: Slide, language: string, isTimed: boolean)
   if (slide.notes.some(isScript)) return assembleScript(segments, spoken, remarks)
   if (slide.props.cites) return assembleNotes(segments, [...spoken, spoken.length > 0 && RULE], remarks)
 
-  // Skipped content is background reading, so it gets no cues.
-  const cued = articleBlocks.filter(({ data }) => !data?.skipped)
+  // Skipped and dropped content is background reading, so it gets no cues.
+  const cued = articleBlocks.filter(({ data }) => !data?.skipped && !data?.isDropped)
   const cues = isTimed && buildSpeakerCues(cued, slide.body.map(toPlainText).join('\n'), language)
   if (!cues) return assembleNotes(segments, [], [...spoken, ...remarks])
 

@@ -18,8 +18,7 @@ export const DIAGNOSTIC_CODES = {
   'content-omitted': 'A public heading, image, diagram, scene or exercise is on no slide',
   'course-index': 'A course’s index.md has text, which isn’t published',
   'custom-slide': 'A custom slide (`.slide.md`), or a file that it uses, has a problem',
-  'deck-edited':
-    'An edit in a generated deck of the Kubernetes talk can’t be merged with the article, or isn’t in every output',
+  'deck-edited': 'An edit in a generated deck of the Kubernetes talk can’t be merged with the article',
   'diagram': 'A Mermaid diagram can’t be rendered, or loses a part',
   'diagram-as-code': 'A diagram in a language other than Mermaid is shown as its source',
   'dialect-not-selected': 'Text looks like another tool’s markup, but nothing selects its dialect',

@@ -27,7 +27,7 @@ const toSet = (names: string) => new Set(names.split(/\s+/))
 /** Without `_open` and `_close`. These tokens have nothing to check. */
 const PLAIN_TOKENS = toSet(`blockquote bullet_list code_inline display_formula em formula hardbreak heading hr link
   list_item ordered_list paragraph s softbreak strong table tbody td th thead tr`)
-const INLINE_ELEMENTS = toSet('a b br code del em i img kbd mark rp rt ruby s small span strong sub sup u video')
+const INLINE_ELEMENTS = toSet('a b br code del em i img mark rp rt ruby s small span strong sub sup u video')
 /** A browser would move them out of a paragraph, but Vue doesn't. */
 const BLOCK_ELEMENTS = toSet('div p pre table tbody td th thead tr')
 const VOID_ELEMENTS = toSet('br img')

@@ -59,7 +59,7 @@ md.renderer.rules.display_formula = (tokens, index) =>
 
 /** Parses a slide without rendering its formulas or code, which is slow. */
 export function parseMarkdown(content: string): { tokens: Token[]; hasUnknownSyntax: boolean } {
-  const env: { hasUnknownSyntax?: boolean; references?: object } = {}
+  const env: Record<string, unknown> = {}
   const tokens = md.parse(content, env)
   // To Slidev, the definition `[^1]: Text` is a footnote.
   return { tokens, hasUnknownSyntax: env.hasUnknownSyntax === true || env.references !== undefined }

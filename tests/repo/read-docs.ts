@@ -40,7 +40,10 @@ export function readShellLines(page: string): string[] {
   return readCodeBlocks(page, 'sh').flatMap(block => block.split('\n').map(line => line.replace(/\s+#.*/, '')))
 }
 
-/** Returns the arguments of a shell line that runs `podium`. Drops `--with`, so that no test calls a real model. */
+/** Returns the arguments of a shell line that runs `podium`, up to any redirection. Drops `--with`, so that no test calls a real model. */
 export function getPodiumArguments(line: string): string | undefined {
-  return /(?:^|\| )(?:npx )?podium (.+)/.exec(line)?.[1]?.replace(/ --with[ =](?:"[^"]*"|'[^']*'|\S+)/, '')
+  return /(?:^|\| )(?:npx )?podium ([^>]+)/
+    .exec(line)?.[1]
+    ?.trim()
+    .replace(/ --with[ =](?:"[^"]*"|'[^']*'|\S+)/, '')
 }

@@ -50,6 +50,7 @@ it('suggests a slide for a typo and for a chapter', async () => {
   const copySlide = await loadSlideCopier({})
 
   expect(() => copySlide('map-ectd')).toThrow('no slide with the ID "map-ectd". Did you mean "map-etcd"?')
+  expect(() => copySlide('etcd')).toThrow('Did you mean "map-etcd"?')
   expect(() => copySlide('cncf')).toThrow('Did you mean "landscape"?')
   expect(() => copySlide('zzzzzz')).toThrow('Run "podium slides"')
 }, 180_000)

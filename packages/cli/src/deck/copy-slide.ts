@@ -19,13 +19,13 @@ async function readBaseLanguage(article: string, language?: string): Promise<str
   )
 }
 
-/** A chapter's ID leads to its first slide. */
+/** Prefers an ID that has this word, then the first slide of a chapter with this ID. */
 function suggestSlide(id: string, { slides, linkTargets }: Deck): string {
   const ids = slides.map(({ alias }) => alias)
   const closest =
+    ids.find(other => other.split('-').includes(id)) ??
     linkTargets.get(id)?.slide ??
-    closestMatch(id, ids, { maxDistance: Math.ceil(id.length / 3) }) ??
-    (id.length > 2 ? ids.find(other => other.includes(id)) : undefined)
+    closestMatch(id, ids, { maxDistance: Math.ceil(id.length / 3) })
 
   return closest && closest !== id ? `Did you mean "${closest}"?` : 'Run "podium slides" to list the IDs'
 }

@@ -1,5 +1,6 @@
 import type { SlideSummary } from '#compiler/outline'
 import type { CompiledDeck } from './types.ts'
+import { parseCached, toPlainText } from '#compiler/source'
 import { sum } from '#compiler/sum'
 import { formatDuration, formatTimer, listTimings } from '#compiler/timing'
 import { formatCount } from '../log/log.ts'
@@ -7,11 +8,18 @@ import { parseDeck } from '../slidev/parse-deck.ts'
 
 type ListedSlide = Pick<SlideSummary, 'id' | 'chapter' | 'title' | 'minutes' | 'isEnding'>
 
+type ListedDeck = Pick<CompiledDeck, 'slideList' | 'editedText' | 'entry'>
+
 const HEADER = ['No.', 'ID', 'Chapter', 'Time', 'Title']
 const RIGHT_ALIGNED = new Set(['No.', 'Time'])
 
+/** A deck's titles are Markdown, and may be escaped with word joiners. */
+function toPlainTitle(title: string): string {
+  return toPlainText(parseCached(`# ${title.replaceAll('\u2060', '')}`))
+}
+
 /** A deck that was edited by hand decides which slides there are, their order and their titles. */
-function applyEdits({ slideList = [], editedText, entry }: CompiledDeck): ListedSlide[] {
+function applyEdits({ slideList = [], editedText, entry }: ListedDeck): ListedSlide[] {
   if (editedText === undefined) return slideList
 
   const visible = parseDeck(editedText, entry).filter(({ frontmatter }) => !frontmatter.hide && !frontmatter.disabled)
@@ -19,7 +27,7 @@ function applyEdits({ slideList = [], editedText, entry }: CompiledDeck): Listed
     const id = String(frontmatter.routeAlias ?? '')
     const generated = slideList.find(slide => slide.id === id)
     const minutes = typeof frontmatter.minutes === 'number' ? frontmatter.minutes : (generated?.minutes ?? 1)
-    return { ...generated, id, title: title ?? generated?.title ?? '', minutes }
+    return { ...generated, id, title: title ? toPlainTitle(title) : (generated?.title ?? ''), minutes }
   })
 }
 
@@ -32,7 +40,7 @@ function alignColumns(rows: string[][]): string[] {
 }
 
 /** Formats a table of the slides. The talk and its appendix each have a total. */
-export function formatSlideList(deck: CompiledDeck): string {
+export function formatSlideList(deck: ListedDeck): string {
   const slides = applyEdits(deck)
   const timings = listTimings(slides.map(({ minutes, isEnding = false }) => ({ minutes, isEnding })))
   const rows = slides.map(({ id, chapter = '', title }, index) => [

@@ -74,6 +74,7 @@ const SCRIPT = `
       const { reading, context } = prepared
       const shown = await loadSlides(deck.entry)
       outputs[name] = {
+        name: deck.name,
         titles: shown.map(({ title }) => title),
         colorSchema: shown[0].frontmatter.colorSchema,
         duration: shown[0].frontmatter.duration,
@@ -85,6 +86,7 @@ const SCRIPT = `
   writeFileSync('outputs.json', JSON.stringify(outputs))`
 
 interface Output {
+  name: string
   titles: string[]
   colorSchema: string
   duration: string
@@ -116,7 +118,7 @@ it('publishes nothing that was removed or corrected in slides.md', { timeout: 30
 
   const all = ['Small talk', 'Nodes', 'Mine', 'About pods', 'Questions?']
   expect(outputs.whole).toMatchObject({ titles: all, duration: '9min' })
-  expect(outputs.dark).toMatchObject({ titles: all, colorSchema: 'dark' })
+  expect(outputs.dark).toMatchObject({ name: 'slides.md', titles: all, colorSchema: 'dark' })
   expect(outputs.short!.titles).toEqual(all.toSpliced(1, 1))
   expect(outputs.minutes!.titles).toEqual(all.toSpliced(1, 1))
 

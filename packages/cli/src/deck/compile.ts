@@ -169,10 +169,13 @@ async function checkIllustratedSlides({ slides }: Deck, { illustrations }: Resol
 }
 
 /** Compiles a deck of a project to the file that its config names. */
-export function compileProjectDeck(
+export async function compileProjectDeck(
   source: Required<ArticleSource>,
   options: Omit<ArticleOptions, 'name'>,
 ): Promise<CompiledDeck> {
   const output = getDeckOutputPath(source.config, options)
-  return compileArticle(source, { ...options, outDir: dirname(output), name: basename(output) })
+  const deck = await compileArticle(source, { ...options, outDir: dirname(output), name: basename(output) })
+
+  // An export has the same name, whichever folder its deck is in.
+  return { ...deck, name: basename(getDeckOutputPath(source.config, { outDir: options.outDir, short: options.short })) }
 }

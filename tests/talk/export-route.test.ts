@@ -63,7 +63,7 @@ describe('the renderer', () => {
   })
 })
 
-describe('Slidev', () => {
+describe('slidev', () => {
   it.each([
     '<Mine />',
     '<carbon-logo-github />',

@@ -11,8 +11,8 @@ import { resolveCaptionTargets } from './transform/caption-targets.ts'
 import { trackPhotos } from './transform/images/track-photos.ts'
 import { joinCjkLines } from './transform/join-cjk-lines.ts'
 import { normalizeArticle } from './transform/normalize-article.ts'
-import { pruneArticle } from './transform/prune-article.ts'
 import { omitLines } from './transform/omit-lines.ts'
+import { pruneArticle } from './transform/prune-article.ts'
 
 export interface ReadingOptions
   extends

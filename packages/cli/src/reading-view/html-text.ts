@@ -5,7 +5,7 @@ const RE_BLOCK_END = /<(?:\/(?:p|li|tr|pre|h\d|div)|br)>/g
 const RE_LABEL = /<text\b.*?<\/text>/gs
 const RE_LABEL_LINE = /^<tspan\b.* (?:x|y|dy)=/s
 const RE_ENTITY = /&(?:#(x[\da-f]+|\d+)|(amp|lt|gt|quot));/gi
-const RE_INLINE_TAG = /^<\/?(?:a|b|code|del|em|i|kbd|mark|s|span|strong|sub|sup)\b/
+const RE_INLINE_TAG = /^<\/?(?:[abis]|code|del|em|kbd|mark|span|strong|sub|sup)\b/
 const UNSHOWN_ELEMENTS = ['svg', 'annotation', 'rp', 'rt']
 const ENTITIES: Record<string, string> = { amp: '&', lt: '<', gt: '>', quot: '"' }
 

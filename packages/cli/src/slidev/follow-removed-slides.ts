@@ -6,8 +6,8 @@ import { decodeUrl } from '#compiler/utils'
 import { getSlideId, readMergeBase } from '../deck/merge/merge-base.ts'
 
 /** Code is matched so that a link in it is skipped. */
-const RE_CODE_OR_LINK = /^(`{3,})[^`][\s\S]*?^\1|`[^`\n]+`|(?<!!)\[([^[\]\n]+)\]\(\/([^\s()/?#]+)[^\s()]*\)/gm
-const RE_LINK = /\[[^[\]\n]+\]\(\/([^\s()/?#]+)[^\s()]*\)/g
+const RE_CODE_OR_LINK = /^(`{3,})[^`][\s\S]*?^\1|`[^`\n]+`|(?<!!)\[([^[\]\n]+)\]\(\/([^\s()/?#]+)(?:[/?#][^\s()]*)?\)/gm
+const RE_LINK = /\[[^[\]\n]+\]\(\/([^\s()/?#]+)(?:[/?#][^\s()]*)?\)/g
 /** A list item with nothing but links to slides, after an optional label. */
 const RE_MENU_ITEM = /^(- (?:[^[\n]{1,50}[:–—] )?)(\[[^[\]\n]+\]\(\/[^\s()]+\)(?:, \[[^[\]\n]+\]\(\/[^\s()]+\))*)$\n?/gm
 const RE_CLAUSE_END = /[,;:]$/

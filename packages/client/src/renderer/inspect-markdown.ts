@@ -41,7 +41,7 @@ const CLASSES = toSet(
 const RE_TOKEN_SUFFIX = /_(?:open|close)$/
 /** `ts {1|4-6}{lines:true,startLine:12} podium-diff` */
 const RE_FENCE_INFO = /^([\w-]*)(?: \{(?:[\d,|*-]|all)+\}(?:\{lines:true,startLine:\d+\})?)?(?: podium-diff)?$/
-const RE_TAG = /<(\/?)([A-Za-z]\w*)((?:\s+[:\w-]+(?:="[^"]*"|='[^']*')?)*)\s*(\/?)>/g
+const RE_TAG = /<(\/?)([A-Z]\w*)((?:\s+[:\w-]+(?:="[^"]*"|='[^']*')?)*)\s*(\/?)>/gi
 const RE_ATTRIBUTE = /([:\w-]+)(?:="([^"]*)"|='([^']*)')?/g
 const RE_COMPONENT_NAME = /^[A-Z]/
 const RE_TEMPLATE_SYNTAX = /<|\{\{/

@@ -1,7 +1,7 @@
 <script setup lang="ts">
-import type { TimedSlide } from './story-clock.ts'
+import type { TimedSlide } from '../shared/story-clock.ts'
 import { computed } from 'vue'
-import { getNightRange, getTimelinePosition } from './story-clock.ts'
+import { getNightRange, getTimelinePosition } from '../shared/story-clock.ts'
 
 /** A timeline of the story's day, dark at night, with a pod marking the current slide. */
 const props = defineProps<{

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { toMinutesSinceNoon } from '#compiler/clock'
-import { getNightRange, getTimeAtClick, getTimelinePosition } from '../../src/slide/story-clock.ts'
+import { getNightRange, getTimeAtClick, getTimelinePosition } from '../../src/shared/story-clock.ts'
 
 /** A flash-forward to the night, then the evening before, the night again and the morning. */
 const story = [

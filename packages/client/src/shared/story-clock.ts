@@ -11,6 +11,12 @@ export function getTimeAtClick(clock: string | string[], clicks: number): string
   return times[Math.min(clicks, times.length - 1)]!
 }
 
+/** The period's end isn't part of it. */
+export function isInPeriod(time: string, period: readonly string[]): boolean {
+  const [from = 0, until = 0] = period.map(toMinutesSinceNoon)
+  return toMinutesSinceNoon(time) >= from && toMinutesSinceNoon(time) < until
+}
+
 const getStartMinutes = ({ clock }: TimedSlide) =>
   clock === undefined ? undefined : toMinutesSinceNoon(getTimeAtClick(clock, 0))
 const getEndMinutes = ({ clock }: TimedSlide) =>

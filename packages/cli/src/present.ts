@@ -203,7 +203,7 @@ export async function present(options: PresentOptions): Promise<number> {
   })
   let nextEntry: string | undefined
   const runLoop = createCoalescingRunner(async () => {
-    const message = await recompile()
+    const message = await recompile(changed.size > 0)
     showMessage(message)
     watcher.add(watched)
 

@@ -22,24 +22,25 @@ function describeShownSlides(error: unknown): string {
  * @param name the deck's name in messages
  * @param log prints to the terminal
  * @param hasDeck whether an earlier compilation left slides to show
- * @returns a function that compiles and returns the message for the slides; it never throws
+ * @returns a function that compiles and returns the message for the slides; it never throws. It repeats an error only
+ * after a save
  */
 export function createCompileReporter(
   compile: () => Promise<string[]>,
   name: string,
   log: (text: string) => void,
   hasDeck: () => boolean = () => true,
-): () => Promise<DeckMessage> {
-  let isFailed = false
+): (isSave?: boolean) => Promise<DeckMessage> {
+  let failure: string | undefined
   let previous = new Set<string>()
-  return async () => {
+  return async (isSave = true) => {
     try {
       const warnings = (await compile()).map(warning => formatProblem(parseProblem('warning', warning)))
       const added = warnings.filter(warning => !previous.has(stripLineNumbers(warning)))
-      if (isFailed) log(`${name} compiles again.`)
+      if (failure !== undefined) log(`${name} compiles again.`)
       if (added.length > 0) log(warnings.join('\n'))
       else if (warnings.length === 0 && previous.size > 0) log('All warnings are fixed.')
-      isFailed = false
+      failure = undefined
       previous = new Set(warnings.map(stripLineNumbers))
       return {
         text: [
@@ -49,9 +50,9 @@ export function createCompileReporter(
         isFailure: false,
       }
     } catch (error) {
-      isFailed = true
       const text = `${formatError(error)}${hasDeck() ? `\n${describeShownSlides(error)}` : ''}`
-      log(text)
+      if (isSave || text !== failure) log(text)
+      failure = text
       return { text, isFailure: true }
     }
   }

@@ -56,3 +56,19 @@ it('reports an error every time, and reports when it is fixed', async () => {
     { terminal: ['a.md compiles again.'], slides: [] },
   ])
 })
+
+it("doesn't repeat an error when it compiles again without a save", async () => {
+  const terminal: string[] = []
+  const errors = ['a.md:1: too long', 'a.md:1: too long', 'a.md:2: broken'].map(message => new UserError(message))
+  const next = createCompileReporter(
+    () => Promise.reject(errors.shift()),
+    'a.md',
+    text => terminal.push(text.split('\n')[0]!),
+  )
+
+  await next()
+  expect(await next(false)).toMatchObject({ isFailure: true })
+  await next(false)
+
+  expect(terminal).toEqual(['a.md:1: error: too long', 'a.md:2: error: broken'])
+})

@@ -63,7 +63,7 @@ describe('the renderer', () => {
   })
 })
 
-describe('slidev', () => {
+describe('the Slidev route', () => {
   it.each([
     '<Mine />',
     '<carbon-logo-github />',

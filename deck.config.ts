@@ -32,6 +32,9 @@ function diagram(name: string, steps: string[][]): SlideConfig {
   return { diagram: name, steps, wide: true, lead: 'below' }
 }
 
+/** The slides that introduce the control plane components. */
+const COMPONENT_SLIDES = ['control-loop', 'api-request', 'map-etcd', 'map-scheduler', 'cloud-tasks']
+
 /** The kicker of the nth of the five control plane components. */
 function countComponent(nth: number): Translations {
   return { en: `Control plane components · ${nth} of 5`, fr: `Composants du plan de contrôle · ${nth} sur 5` }
@@ -85,6 +88,7 @@ const slides: Record<string, SlideConfig> = {
   'control-loop': {
     ...steppedIllustration('ControlLoop'),
     ...componentOpener('kube-controller-manager', countComponent(1)),
+    series: COMPONENT_SLIDES,
     keyStep: 3,
   },
   'deployment-life': { scene: 'deployment-life', wide: true, short: true },
@@ -92,18 +96,21 @@ const slides: Record<string, SlideConfig> = {
   'api-request': {
     ...steppedIllustration('FiveChecks'),
     ...componentOpener('kube-apiserver', inSlowMotion(countComponent(2))),
+    series: COMPONENT_SLIDES,
     short: true,
   },
 
   'map-etcd': {
     ...steppedIllustration('EtcdKeys', { view: 'members' }),
     ...componentOpener('etcd', inSlowMotion(countComponent(3))),
+    series: COMPONENT_SLIDES,
   },
   'etcd-watch': { component: 'EtcdWatch', wide: true, ...componentReplay('etcd'), short: true, keyStep: 5 },
 
   'map-scheduler': {
     ...steppedIllustration('UsageOrRequests'),
     ...componentOpener('kube-scheduler', inSlowMotion(countComponent(4))),
+    series: COMPONENT_SLIDES,
   },
   'which-node': {
     ...steppedIllustration('NodeJars', { view: 'verdicts', tells: 'question', asks: 'filter' }),
@@ -137,6 +144,7 @@ const slides: Record<string, SlideConfig> = {
   'cloud-tasks': {
     ...steppedIllustration('CloudControllers'),
     ...componentOpener('cloud-controller-manager', countComponent(5)),
+    series: COMPONENT_SLIDES,
   },
 
   'map-solutions': {

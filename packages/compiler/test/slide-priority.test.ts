@@ -165,3 +165,24 @@ describe('--minutes in a file that extends a talk', () => {
     ])
   })
 })
+
+describe('a kicker that counts a series', () => {
+  const series = ['routes', 'depot']
+  const slides = {
+    ...SLIDES,
+    routes: { ...SLIDES.routes, series, kicker: { en: 'Network · 1 of 2' } },
+    depot: { ...SLIDES.depot, series, kicker: { en: 'Network · 2 of 2' } },
+  }
+
+  it.each([
+    ['a complete series', '', undefined, ['Network · 1 of 2', 'Network · 2 of 2']],
+    ['a dropped slide', '', 3, ['Network']],
+    ['a hidden slide', '## Routes {#routes}\n\n<!-- slide: hide -->', undefined, ['Network']],
+    ['a moved slide', '## Depot {#depot}\n\n<!-- slide: after start -->', undefined, ['Network', 'Network']],
+  ])('is true with %s', (_, body, minutes, expected) => {
+    const base = { source: TALK, file: 'talk.md' }
+    const { text } = compileTalk(`---\nextends: kubernetes\n---\n\n${body}\n`, { base, minutes }, slides)
+
+    expect(text.match(/(?<=^section: )Network.*/gm)).toEqual(expected)
+  })
+})

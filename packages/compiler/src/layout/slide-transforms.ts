@@ -20,6 +20,7 @@ import { addItemClicks } from './slides/incremental-list-clicks.ts'
 import { applyLeadIns, checkLeadIns } from './slides/lead-ins.ts'
 import { markOwnSlides } from './slides/mark-own-slides.ts'
 import { addBlockClicks } from './slides/pauses.ts'
+import { removeFalseCounts } from './slides/remove-false-counts.ts'
 import { removeMismatchedScripts } from './slides/remove-mismatched-scripts.ts'
 import { replaceBareHeadings } from './slides/replace-bare-headings.ts'
 import { attachSlideDirectives, mergeWithNextSlide } from './slides/single-slide-directives.ts'
@@ -60,6 +61,7 @@ export const SLIDE_TRANSFORMS: readonly SlideTransform[] = [
   selectShortVersion,
   insertCustomSlides,
   addKickers,
+  removeFalseCounts,
   assignRouteAliases,
   replaceBareHeadings,
   hyphenateAliases,

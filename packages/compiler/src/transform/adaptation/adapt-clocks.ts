@@ -1,6 +1,7 @@
 /** The talk's slides have a time of day, which moving or hiding a slide can make untrue. */
-import type { LocalizedText, SlideConfig } from '../../model/deck-config.ts'
+import type { SlideConfig } from '../../model/deck-config.ts'
 import { toMinutesSinceNoon } from '../../model/clock.ts'
+import { sliceKicker } from '../../model/slice-kicker.ts'
 
 /** A visible stock slide that has a clock. */
 interface TimedSlide {
@@ -10,8 +11,6 @@ interface TimedSlide {
   storyIndex: number
   isMoved: boolean
 }
-
-const KICKER_SEPARATOR = ' · '
 
 function listMinutes(slides: TimedSlide[]): number[] {
   return slides.flatMap(({ config }) => config.clock ?? []).map(toMinutesSinceNoon)
@@ -54,14 +53,6 @@ function isFalseReplay({ config: { replays }, isMoved }: TimedSlide, earlier: Ti
   return !earlier.some(({ id }) => id === replays) || (isMoved && !continuesReplay)
 }
 
-function removeFirstPart(kicker: LocalizedText = {}): LocalizedText {
-  const entries = Object.entries(kicker).flatMap(([language, text]) => {
-    const rest = text.split(KICKER_SEPARATOR).slice(1)
-    return rest.length > 0 ? [[language, rest.join(KICKER_SEPARATOR)]] : []
-  })
-  return Object.fromEntries(entries)
-}
-
 /** Takes the slides in their final order. Returns their options by ID, without what is no longer true. */
 export function adaptClocks(slides: TimedSlide[]): Record<string, SlideConfig> {
   const outOfOrder = findOutOfOrder(slides)
@@ -70,7 +61,7 @@ export function adaptClocks(slides: TimedSlide[]): Record<string, SlideConfig> {
     let { config } = slide
     if (outOfOrder.includes(slide)) config = { ...config, clock: undefined, clockSays: undefined }
     if (isFalseReplay(slide, slides.slice(0, index)))
-      config = { ...config, kicker: removeFirstPart(config.kicker), clockSays: undefined }
+      config = { ...config, kicker: sliceKicker(config.kicker, 1), clockSays: undefined }
     return [slide.id, config]
   })
   return Object.fromEntries(entries)

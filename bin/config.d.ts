@@ -40,6 +40,10 @@ export interface SlideConfig {
     ask?: LocalizedText;
     /** Includes the slide in the short version of the deck. */
     short?: boolean;
+    /** `--minutes` adds slides from the lowest number up, while they fit. If any slide has one, those without always stay. */
+    priority?: number;
+    /** IDs of the slides that it builds on. `--short` and `--minutes` keep them with it. */
+    needs?: string[];
     /**
      * `true`: the illustration fills the slide and the section's other figures go to the notes. `false`: it appears next
      * to the text.
@@ -58,6 +62,11 @@ export interface SlideConfig {
     keyStep?: number;
     /** A line above the title. */
     kicker?: LocalizedText;
+    /**
+     * The IDs of the slides that the last part of `kicker` counts, as in `Components · 2 of 5`. That part is left out
+     * unless the deck has them all, in this order.
+     */
+    series?: string[];
     /** Extra speaker notes, below the article's text. */
     notes?: LocalizedText;
     /** Overrides the automatic layout. */
@@ -79,6 +88,13 @@ export interface SlideConfig {
     clock?: string | string[];
     /** Explains an unexpected first time, such as a flashback or slow motion. */
     clockSays?: LocalizedText;
+    /**
+     * The ID of the slide that this one goes back from or replays. If an adapted talk separates the two, this slide loses
+     * `clockSays` and the part of its `kicker` before ` · `.
+     */
+    replays?: string;
+    /** Set by the compiler on a slide that a file with `extends:` adds, or replaces whole. */
+    isOwn?: true;
     /** The component that the slide is about. It is highlighted on the corner map. */
     actor?: string;
     /** The kind of comparison. */

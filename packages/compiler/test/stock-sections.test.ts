@@ -116,6 +116,16 @@ function adapt(body: string, frontmatter = 'script: true') {
 const captions = (...items: string[]) => `<!-- slide: captions -->\n${items.map(item => `1. ${item}\n`).join('')}\n`
 const move = (id: string, after: string) => `## {#${id}}\n\n<!-- slide: after ${after} -->\n\n`
 
+describe('a section with a new ID', () => {
+  it.each(['pictrue', 'pictures', 'Picture'])('suggests the stock ID for %s', id => {
+    expect(adapt(`## Mine {#${id}}\n\nMy words.`).problems).toEqual([expect.stringContaining('To change "picture"')])
+  })
+
+  it.each(['picture-2', 'our-picture', 'and'])('accepts %s', id => {
+    expect(adapt(`## Mine {#${id}}\n\nMy words.`).problems).toEqual([])
+  })
+})
+
 describe('a section with a stock ID', () => {
   it('changes nothing if it repeats the stock slide', () => {
     const { text, ids, problems } = adapt(

@@ -113,7 +113,8 @@ export const DIAGNOSTIC_CODES = {
   'unclosed-comment': 'A comment has no closing marker',
   'unknown-citation': 'A cited key isn’t in the bibliography, or its entry is invalid',
   'unknown-prop': 'A custom slide gives one of Podium’s components a prop that it doesn’t have',
-  'unknown-section': 'An ID in `hide:`, `slide: after` or a script’s `[next ID]` matches no section',
+  'unknown-section':
+    'An ID in `hide:`, `slide: after` or a script’s `[next ID]` matches no section, or a heading’s ID nearly matches one of the talk',
   'unknown-tag': 'A tag in a custom slide is neither an element nor a component',
   'unmatched-config': 'An entry of deck.config.ts matches no slide',
   'unsupported-markup': 'Markup of another format isn’t converted',

@@ -13,7 +13,7 @@ import { readArticle } from '../../parse/read-article.ts'
 import { normalizeArticle } from '../normalize-article.ts'
 import { adaptDeckConfig, getRedirects } from './adapt-deck-config.ts'
 import { hideEmptyGroups, hideSections } from './hide-sections.ts'
-import { matchSections, renameDuplicates, replacesWhole } from './match-sections.ts'
+import { matchSections, renameDuplicates, replacesWhole, reportSimilarIds } from './match-sections.ts'
 import { mergeSection } from './merge-section.ts'
 import { placeSections, reportUnusedPlacements } from './place-sections.ts'
 import { renameLinks } from './rename-links.ts'
@@ -92,6 +92,7 @@ export function adaptArticle(own: Article, language: string, options: AdaptOptio
   if (closing && hasOwnClosing) closing.isHidden = true
 
   matchSections(sections, stock)
+  reportSimilarIds(sections, stock)
   const title = extractTitle(preamble!, sections)
   const renamed = renameDuplicates([...title, ...sections], stock)
   const placed = placeSections(stock, sections, own)

@@ -1,6 +1,7 @@
 /** Decides which of the user's sections change a stock section, and gives the others IDs of their own. */
 import type { Heading } from 'mdast'
 import type { NamedPart, Part } from './split-into-parts.ts'
+import { closestMatch } from 'leven'
 import { parseHeading } from '../../model/headings.ts'
 import { getIllustrationKey } from '../../model/illustration-types.ts'
 import { createText, getStartLine } from '../../model/nodes.ts'
@@ -35,6 +36,24 @@ export function matchSections(sections: NamedPart[], stock: NamedPart[]): void {
     match.changes = section
     section.stock = match
     section.id = match.id
+  }
+}
+
+/** A typo in a stock ID adds a slide instead of changing one. It is only a notice, because the ID may be meant. */
+export function reportSimilarIds(sections: NamedPart[], stock: NamedPart[]): void {
+  const unchangedIds = stock.filter(({ isHidden, changes }) => !isHidden && !changes).map(({ id }) => id)
+
+  for (const { article, heading } of sections.filter(section => !section.stock)) {
+    const id = getExplicitId(heading!)
+    if (id === undefined || findSection(id, stock)) continue
+
+    const similar = closestMatch(id.toLowerCase(), unchangedIds, {
+      maxDistance: Math.min(2, Math.floor(id.length / 3)),
+    })
+    if (!similar || id.startsWith(`${similar}-`)) continue
+
+    const message = `the talk has no slide "${id}", so this section is added. To change "${similar}", use that ID`
+    article.report.notify(getStartLine(heading!, article), message, 'unknown-section')
   }
 }
 

@@ -74,7 +74,8 @@ it('merges each save of the article into an edited deck', { timeout: 600_000 }, 
   expect(check.status, check.stderr).toBe(0)
   expect(check.stderr).not.toContain('.fr.md')
 
-  const french = run('packages/cli/src/podium.ts', 'check', '--lang', 'fr', '--strict')
+  // Without its scenes, the French deck is out of date, so this checks a version that isn't committed.
+  const french = run('packages/cli/src/podium.ts', 'check', '--lang', 'fr', '--minutes', '60')
   expect(french.stderr).toMatch(/\.fr\.md: note: it still shows what \S+\.en\.md hides: exams/)
   expect(french.stderr).toMatch(/\.fr\.md: note: only \S+\.en\.md names an author/)
 

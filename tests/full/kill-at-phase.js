@@ -5,8 +5,6 @@ import { syncBuiltinESMExports } from 'node:module'
 import { join } from 'node:path'
 import process from 'node:process'
 
-const REQUEST_EVENT = 'Network.requestWillBeSent'
-
 const kill = () => process.kill(process.pid, 'SIGKILL')
 const isDraft = path => String(path).startsWith(join(process.cwd(), '.making-'))
 
@@ -17,12 +15,9 @@ const PHASES = {
     fs.promises.mkdtemp = (prefix, options) => mkdtemp(prefix, options).finally(() => isDraft(prefix) && kill())
   },
 
-  /** The browser requests its first page, from a server or through the DevTools pipe. */
+  /** The browser requests its first page. */
   rendering() {
     subscribe('http.server.request.start', kill)
-    subscribe('child_process', ({ process: child }) => {
-      child.once('spawn', () => child.stdio[4]?.on('data', data => data.includes(REQUEST_EVENT) && kill()))
-    })
   },
 
   /** The draft is complete, and about to replace the output. */

@@ -1,21 +1,15 @@
+import type { Page } from 'playwright-core'
 import { UserError } from '#base/errors'
 
 const IDLE_TIMEOUT_MS = 180_000
 
 const ACTIVITY_EVENTS = ['request', 'requestfinished', 'console', 'domcontentloaded', 'load'] as const
 
-/** The type has one event for all, because Playwright declares an overload for each. */
-type ActivityEmitter = Record<'on' | 'off', (event: 'load', listener: () => void) => unknown>
-
 /**
  * Waits for work on a page for as long as the page makes requests or logs, so a busy machine causes no timeout.
  * @throws UserError after {@link IDLE_TIMEOUT_MS} without activity
  */
-export async function withIdleTimeout<T>(
-  page: ActivityEmitter,
-  work: () => Promise<T>,
-  limit = IDLE_TIMEOUT_MS,
-): Promise<T> {
+export async function withIdleTimeout<T>(page: Page, work: () => Promise<T>, limit = IDLE_TIMEOUT_MS): Promise<T> {
   const { promise: idle, reject } = Promise.withResolvers<never>()
   let timer: NodeJS.Timeout | undefined
   const restart = () => {

@@ -16,12 +16,12 @@ const getFailureStamp = (browser: string) => `${getUserStamp(browser)} ${new Dat
 
 let hasReported = false
 
-export function canUseSandbox(browser: string): boolean {
+function canUseSandbox(browser: string): boolean {
   return !isRoot() && !readCache<boolean>(FAILURE_KEY, getFailureStamp(browser))
 }
 
 /** Says once per user and browser that the sandbox is off. */
-export function reportMissingSandbox(browser: string): void {
+function reportMissingSandbox(browser: string): void {
   const isSilenced = process.env.PODIUM_QUIET === '1' || process.env.PODIUM_SANDBOX_NOTICE === '0'
   if (isSilenced || hasReported || readCache<boolean>(NOTICE_KEY, getUserStamp(browser))) return
 

@@ -1,6 +1,4 @@
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core'
-import type { PipeBrowser } from './pipe-browser.ts'
-import type { PipePage } from './pipe-page.ts'
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import process from 'node:process'
@@ -8,15 +6,17 @@ import { setImmediate } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import { UserError } from '#base/errors'
 import { withIsolatedTmpdir } from '../safe-write/temporary-folder.ts'
+import { explainCrash } from './explain-crash.ts'
+import { withTimeout } from './timeout.ts'
 
 interface SharedBrowser {
   browser?: Promise<Browser>
-  /** Runs instead of Playwright's browser, until a page needs that. */
-  pipeBrowser?: PipeBrowser
   /** Opened by {@link preloadPage}, and not used yet. */
   preloaded?: { options: BrowserContextOptions; page: Promise<Page> }
   closing?: Promise<unknown>
 }
+
+const OPEN_TIMEOUT_SECONDS = 180
 
 const scope = new AsyncLocalStorage<SharedBrowser>()
 
@@ -34,14 +34,11 @@ export async function shareBrowser<T>(work: () => Promise<T>): Promise<T> {
 }
 
 function close(shared: SharedBrowser): Promise<unknown> {
-  return (shared.closing ??= Promise.all([
-    shared.pipeBrowser?.close(),
+  return (shared.closing ??= Promise.resolve(shared.browser).then(
+    browser => browser?.close(),
     // A failed launch has already been reported to the callers that waited for it.
-    shared.browser?.then(
-      browser => browser.close(),
-      () => {},
-    ),
-  ]))
+    () => {},
+  ))
 }
 
 /** Lets the shared browser exit while the command finishes. No page may be used afterwards. */
@@ -76,40 +73,17 @@ export async function preloadBrowser(): Promise<void> {
   if (!shared.browser) await waitForSpawn((shared.browser = launchChromium()))
 }
 
-/**
- * Like {@link preloadBrowser}, but without loading Playwright, which takes longer than printing a short deck.
- * @returns false if it can't, and on other platforms than Linux, where it is untested
- */
-export async function preloadPipeBrowser(): Promise<boolean> {
-  const shared = scope.getStore()
-  if (!shared || process.platform !== 'linux') return false
-
-  // Playwright reports why there is no browser.
-  shared.pipeBrowser ??= await import('./pipe-browser.ts')
-    .then(({ launchPipeBrowser }) => launchPipeBrowser())
-    .catch(() => undefined)
-  return shared.pipeBrowser !== undefined
-}
-
-/** Returns undefined unless {@link preloadPipeBrowser} has started a browser that works. */
-export async function openPipePage(options: BrowserContextOptions): Promise<PipePage | undefined> {
-  const browser = scope.getStore()?.pipeBrowser
-  return browser?.newPage(options).catch(async () => void (await browser.close()))
-}
-
-/** Like {@link withPage}, but prefers the browser of {@link preloadPipeBrowser}. */
-export async function withAnyPage<T>(
-  options: BrowserContextOptions,
-  work: (page: Page | PipePage) => Promise<T>,
-): Promise<T> {
-  const page = await openPipePage(options)
-  return page ? work(page).finally(() => page.close()) : withPage(options, work)
+/** Playwright limits the launch, but would wait forever for a context or a page. */
+function withOpenTimeout<T>(opening: Promise<T>): Promise<T> {
+  return withTimeout(opening, OPEN_TIMEOUT_SECONDS, 'opening a page', 'Try again when the machine is less busy')
 }
 
 /** Starts opening a page in the preloaded browser. The next {@link withPage} with the same options gets it. */
 export async function preloadPage(options: BrowserContextOptions): Promise<void> {
   const shared = scope.getStore()
-  const context = await shared?.browser?.then(browser => browser.newContext(options)).catch(() => undefined)
+  const context = await shared?.browser
+    ?.then(browser => withOpenTimeout(browser.newContext(options)))
+    .catch(() => undefined)
   if (!shared || !context) return
   shared.preloaded = { options, page: context.newPage() }
   shared.preloaded.page.catch(() => {})
@@ -121,12 +95,12 @@ async function openPage(shared: SharedBrowser, options: BrowserContextOptions): 
   const { preloaded } = shared
   if (preloaded && isDeepStrictEqual(preloaded.options, options)) {
     shared.preloaded = undefined
-    return preloaded.page
+    return withOpenTimeout(preloaded.page)
   }
 
-  await shared.pipeBrowser?.close()
   shared.browser ??= import('./chromium.ts').then(({ launchChromium }) => launchChromium())
-  return (await (await shared.browser).newContext(options)).newPage()
+  const browser = await shared.browser
+  return withOpenTimeout(browser.newContext(options).then(context => context.newPage()))
 }
 
 /** Runs work with a page in a browser context of its own, and closes it afterwards. */
@@ -139,5 +113,7 @@ export function withPage<T>(options: BrowserContextOptions, work: (page: Page) =
     } finally {
       if (!shared.closing) await page.context().close()
     }
+  }).catch(error => {
+    throw explainCrash(error)
   })
 }

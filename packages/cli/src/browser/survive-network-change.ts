@@ -7,6 +7,7 @@ import { DROPPED_REQUEST_KEY } from '#client/slidev'
 
 /** On a busy machine, the server can close an idle connection just as a request reuses it. */
 const MAX_RETRIES = 3
+const RELOAD_DELAY_MS = 1_000
 
 async function proxyRequest(route: Route): Promise<void> {
   // Compression would only cost time on the way to this same process.
@@ -22,6 +23,21 @@ async function proxyRequest(route: Route): Promise<void> {
 export async function proxyPageRequests(page: Page): Promise<void> {
   // Requests fail if the page has been closed, and then nothing waits for them.
   await page.route('**/*', route => proxyRequest(route).catch(() => {}))
+}
+
+/** Reloads the page once a network change has stopped aborting its requests. */
+export function reloadAfterNetworkChange(page: Page, onReload: () => void): void {
+  let timer: NodeJS.Timeout | undefined
+  function reload(): void {
+    onReload()
+    page.reload().catch(() => {})
+  }
+
+  page.on('requestfailed', request => {
+    if (request.failure()?.errorText !== 'net::ERR_NETWORK_CHANGED') return
+    clearTimeout(timer)
+    timer = setTimeout(reload, RELOAD_DELAY_MS)
+  })
 }
 
 /** Opens a page of the dev server, retrying after a network change. A service worker retries the later requests. */

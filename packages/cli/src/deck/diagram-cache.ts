@@ -2,11 +2,12 @@
  * Caches rendered diagrams in memory and on disk. An entry is found only by its complete source, so one article can't
  * get another's diagram, or a hidden slide's.
  */
-import type { DiagramPage } from '#base/browser-page'
+import type { Page } from 'playwright-core'
 import process from 'node:process'
 import { hashContent, pruneCache, readCache, touchCache, writeCache } from '#base/cache'
 import { getFontStamp, getPathStamp } from '../browser/environment-stamp.ts'
-import { withAnyPage } from '../browser/shared-browser.ts'
+import { explainCrash } from '../browser/explain-crash.ts'
+import { withPage } from '../browser/shared-browser.ts'
 import { TimeoutError, withTimeout } from '../browser/timeout.ts'
 import { getInstallationHash } from '../installation-hash.ts'
 import { formatCount } from '../log/log.ts'
@@ -60,7 +61,7 @@ function hashEntry(source: string, entry: CacheEntry): string {
 export async function renderWithCache<T, Input>(
   variant: string,
   sources: readonly string[],
-  render: (page: DiagramPage, source: string, input: Input | undefined) => Promise<T>,
+  render: (page: Page, source: string, input: Input | undefined) => Promise<T>,
   inputs?: ReadonlyMap<string, Input>,
 ): Promise<Map<string, RenderResult<T>>> {
   const describe = (source: string) => source + JSON.stringify(inputs?.get(source) ?? '')
@@ -81,7 +82,7 @@ export async function renderWithCache<T, Input>(
   const total = pending.length
 
   /** Stops after a time-out, because that diagram keeps the page busy. */
-  async function renderPending(page: DiagramPage, setStatus: (status: string) => void): Promise<void> {
+  async function renderPending(page: Page, setStatus: (status: string) => void): Promise<void> {
     const { preparePage } = await import('#diagrams/browser')
     await withTimeout(preparePage(page), TIMEOUT_SECONDS, 'loading Mermaid', 'Try again when the machine is less busy')
     const browser = findChromium() ?? ''
@@ -94,7 +95,7 @@ export async function renderWithCache<T, Input>(
       try {
         result = { value: await withTimeout(rendering, TIMEOUT_SECONDS, 'its layout', 'Split it, or use fewer edges') }
       } catch (error) {
-        result = { error: (error as Error).message }
+        result = { error: explainCrash(error as Error).message }
         isPageBusy = error instanceof TimeoutError
       }
 
@@ -108,7 +109,7 @@ export async function renderWithCache<T, Input>(
   if (total > 0) {
     await withProgress(`Rendering ${formatCount(total, 'diagram')}`, async setStatus => {
       // Offline, so that a diagram can't fetch anything.
-      while (pending.length > 0) await withAnyPage({ offline: true }, page => renderPending(page, setStatus))
+      while (pending.length > 0) await withPage({ offline: true }, page => renderPending(page, setStatus))
     })
     pruneCache(FOLDER)
   }

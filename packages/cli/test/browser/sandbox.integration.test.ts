@@ -10,13 +10,13 @@ import { createProject } from '../run-podium.ts'
 const ROOT = 0
 const USER = 1000
 
-/** Tries the pipe, and then Playwright, as an export does. */
+/** Preloads the browser, as an export does. */
 const createScript = (uid: number) => `
-  import { preloadPipeBrowser, shareBrowser, withAnyPage } from './packages/cli/src/browser/shared-browser.ts'
+  import { preloadBrowser, shareBrowser, withPage } from './packages/cli/src/browser/shared-browser.ts'
   process.getuid = () => ${uid}
   await shareBrowser(async () => {
-    await preloadPipeBrowser()
-    await withAnyPage({}, async () => {})
+    await preloadBrowser()
+    await withPage({}, async () => {})
   })`
 
 /**
@@ -64,12 +64,12 @@ describe.runIf(process.platform === 'linux')("chromium's sandbox", () => {
   it('is off if the system has none, which is said once and remembered', async () => {
     const launch = await createLauncher(USER, 'FATAL: No usable sandbox!')
     const notice = expect.stringMatching(/^note: .*can't provide one.*\n$/)
-    expect(launch()).toEqual({ status: 0, stderr: notice, sandboxes: ['on', 'on', 'off'] })
+    expect(launch()).toEqual({ status: 0, stderr: notice, sandboxes: ['on', 'off'] })
     expect(launch()).toEqual({ status: 0, stderr: '', sandboxes: ['off'] })
   })
 
   it('is never turned off for another failure', async () => {
     const launch = await createLauncher(USER, 'FATAL: out of memory')
-    expect(launch()).toEqual({ status: 1, stderr: expect.stringContaining('out of memory'), sandboxes: ['on', 'on'] })
+    expect(launch()).toEqual({ status: 1, stderr: expect.stringContaining('out of memory'), sandboxes: ['on'] })
   })
 })

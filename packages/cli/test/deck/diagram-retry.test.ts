@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { expect, it, onTestFinished, vi } from 'vitest'
 
-vi.mock('../../src/browser/shared-browser.ts', () => ({ withAnyPage: (_: unknown, work: () => unknown) => work() }))
+vi.mock('../../src/browser/shared-browser.ts', () => ({ withPage: (_: unknown, work: () => unknown) => work() }))
 vi.mock('../../src/slidev/find-chromium.ts', () => ({ findChromium: () => '' }))
 vi.mock('#diagrams/browser', () => ({ preparePage: () => {} }))
 
@@ -14,7 +14,10 @@ it('renders a diagram again after the browser crashed, but not after a syntax er
     .mockRejectedValueOnce(new Error('page.evaluate: Target crashed'))
     .mockRejectedValue(new Error('page.evaluate: Error: Parse error on line 2'))
   const source = randomUUID()
-  for (let save = 0; save < 3; save++) await renderWithCache('test', [source], render)
+  const renderOnce = async () => (await renderWithCache('test', [source], render)).get(source)
+  expect(await renderOnce()).toEqual({ error: expect.stringContaining('the browser crashed') })
+  await renderOnce()
+  await renderOnce()
   expect(render).toHaveBeenCalledTimes(2)
 })
 

@@ -1,8 +1,6 @@
 import type { JSHandle, Page } from 'playwright-core'
-import type { PrintPage } from '#base/browser-page'
 import type { Readers } from '#client/slidev'
 import type { PrintedPdf } from './pdf-cache.ts'
-import type { LoadingPage } from './prebuilt/preload-print-page.ts'
 import type { PrintPageSettings } from './print-page-options.ts'
 import type { PrintSource, PrintSourceOptions } from './print-source.ts'
 import type { PrintedSlide } from './read-printed-slides.ts'
@@ -10,10 +8,10 @@ import { writeFile } from 'node:fs/promises'
 import { basename, resolve } from 'node:path'
 import { parseRangeString } from '@slidev/parser/utils'
 import { UserError } from '#base/errors'
-import { findMissingFont, formatMissingFontWarning, PROGRESS_MESSAGE, STATE_ATTRIBUTE } from '#client/slidev'
+import { findMissingFont, formatMissingFontWarning, PROGRESS_MESSAGE } from '#client/slidev'
 import { withIdleTimeout } from '../../browser/idle-timeout.ts'
-import { openPipePage, withPage } from '../../browser/shared-browser.ts'
-import { gotoWithRetry } from '../../browser/survive-network-change.ts'
+import { withPage } from '../../browser/shared-browser.ts'
+import { gotoWithRetry, reloadAfterNetworkChange } from '../../browser/survive-network-change.ts'
 import { withPrintTimeout } from '../../browser/timeout.ts'
 import { formatCount, logWarning } from '../../log/log.ts'
 import { writeAtomically } from '../../safe-write/atomic-write.ts'
@@ -25,7 +23,7 @@ import { findRenderedErrors } from './find-rendered-errors.ts'
 import { finishAndCheckPdf } from './finish-and-check-pdf.ts'
 import { replaceImagesWithStills } from './image-stills.ts'
 import { printWithCache } from './pdf-cache.ts'
-import { usePreloadedPage } from './prebuilt/preload-print-page.ts'
+import { preloadPdfLibraries } from './preload-pdf-libraries.ts'
 import {
   findBrokenSlideNumbers,
   hideTransparentSvg,
@@ -65,15 +63,11 @@ export interface PrintViewOptions extends PrintSourceOptions, PrintPageSettings 
 export type ReadersHandle = JSHandle<Readers>
 
 /** A deck's print view, fully rendered and reduced to the selected slides. */
-interface PreparedView extends Pick<PrintSource, 'facts' | 'renderer' | 'sources'> {
-  page: PrintPage
+export interface PrintView extends Pick<PrintSource, 'facts' | 'renderer' | 'sources'> {
+  page: Page
   pages: PrintedSlide[]
   /** Throws a UserError if the page reported an error. */
   assertNoFailures: () => void
-}
-
-export interface PrintView extends PreparedView {
-  page: Page
   loadReaders: () => Promise<ReadersHandle>
 }
 
@@ -111,16 +105,6 @@ export async function exportPdf(options: PrintViewOptions): Promise<number> {
   return pages
 }
 
-/** A container that starts changes the machine's network, and Chromium then aborts all requests. */
-function reloadAfterNetworkChange(page: Page): void {
-  let timer: NodeJS.Timeout | undefined
-  page.on('requestfailed', request => {
-    clearTimeout(timer)
-    if (request.failure()?.errorText === 'net::ERR_NETWORK_CHANGED')
-      timer = setTimeout(() => void page.reload().catch(() => {}), 1_000)
-  })
-}
-
 async function blockOtherHosts(page: Page, url: string): Promise<void> {
   const isOtherHost = ({ host }: URL) => host !== new URL(url).host
   await page.context().route(isOtherHost, route => route.abort())
@@ -142,7 +126,8 @@ async function loadPrintView(page: Page, source: PrintSource, options: PrintView
   page.on('pageerror', error => failures.push(error.message))
   page.on('console', message => reportRendering(message.text(), source, options))
   page.setDefaultTimeout(0)
-  reloadAfterNetworkChange(page)
+  // The aborted requests caused errors that the reloaded page won't have.
+  reloadAfterNetworkChange(page, () => failures.splice(0))
   // Once the slides are there, this would compute their styles again.
   await page.emulateMedia({ media: 'screen' })
   await withIdleTimeout(page, async () => {
@@ -153,11 +138,11 @@ async function loadPrintView(page: Page, source: PrintSource, options: PrintView
 }
 
 async function prepareView(
-  page: PrintPage,
+  page: Page,
   failures: string[],
   source: PrintSource,
   options: PrintViewOptions,
-): Promise<PreparedView> {
+): Promise<PrintView> {
   const { out, range, keepsVideos, address, onWarning = logWarning, onMissingFont = logWarning } = options
   const { facts, renderer, sources, aliases } = source
 
@@ -181,57 +166,43 @@ async function prepareView(
     if (failures.length > 0) throw new UserError(`${basename(out)}: ${[...new Set(failures)].join('; ')}`)
   }
   await resolveLessonLinks(page, address)
-  return { page, pages, facts, renderer, sources, assertNoFailures }
+  const loadReaders = () => page.evaluateHandle<Readers>(`import(${JSON.stringify(source.readersUrl)})`)
+  return { page, pages, facts, renderer, sources, assertNoFailures, loadReaders }
 }
 
-/** @throws UserError if the range is invalid, so that nothing is rendered in vain */
-function startRendering({ slides }: PrintSource, { range, onStatus }: PrintViewOptions): void {
-  parseSlideRange(range, slides)
-  onStatus?.(`rendering ${formatCount(slides, 'slide')}`)
-}
-
-function openPrintView<T>(
+async function openPrintView<T>(
   source: PrintSource,
   options: PrintViewOptions,
   work: (view: PrintView) => Promise<T>,
 ): Promise<T> {
+  // An invalid range throws here, so that nothing is rendered in vain.
+  parseSlideRange(options.range, source.slides)
+  options.onStatus?.(`rendering ${formatCount(source.slides, 'slide')}`)
+
   return withPage(getPrintPageOptions(options), async page => {
     const failures = await loadPrintView(page, source, options)
-    const view = await withPrintTimeout(prepareView(page, failures, source, options), source.slides)
-    const loadReaders = () => page.evaluateHandle<Readers>(`import(${JSON.stringify(source.readersUrl)})`)
-    return work({ ...view, page, loadReaders })
+    return work(await withPrintTimeout(prepareView(page, failures, source, options), source.slides))
   })
-}
-
-/** Returns undefined if the view needs Playwright. The page is closed with its browser. */
-async function loadPipePage(source: PrintSource, options: PrintViewOptions): Promise<LoadingPage | undefined> {
-  if (!source.prebuilt || options.isOffline) return undefined
-  const preloaded = await usePreloadedPage(source.prebuilt.folder, source.prebuilt.content, options)
-  if (preloaded) return preloaded
-
-  const page = await openPipePage(getPrintPageOptions(options))
-  return page && { page, loaded: page.load(source.url(getPrintQuery(options)), STATE_ATTRIBUTE) }
 }
 
 /** Opens a deck's print view in Chromium for the duration of `work`. */
 export function withPrintView<T>(options: PrintViewOptions, work: (view: PrintView) => Promise<T>): Promise<T> {
-  return withPrintSource(options, source => {
-    startRendering(source, options)
-    return openPrintView(source, options, work)
-  })
+  return withPrintSource(options, source => openPrintView(source, options, work))
 }
 
-async function printPages({ page, renderer }: PreparedView) {
+async function printPages({ page, renderer }: PrintView) {
   await hideTransparentSvg(page)
   await replaceVariableFonts(page, async () => {
     // With Slidev, an author's component may react to leaving the viewport.
     if (renderer === 'prebuilt') await skipOffscreenLayout(page)
     await addAltTexts(page)
   })
+
+  preloadPdfLibraries()
   return page.pdf({ tagged: true, preferCSSPageSize: true, printBackground: true })
 }
 
-async function printView(view: PreparedView, options: PrintViewOptions): Promise<PrintedPdf> {
+async function printView(view: PrintView, options: PrintViewOptions): Promise<PrintedPdf> {
   const { out, onWarning = logWarning, onStatus, onPrinted } = options
   const { pages: expected, facts, assertNoFailures } = view
   // Chromium prints all pages in one call, and doesn't report its progress.
@@ -246,14 +217,6 @@ async function printView(view: PreparedView, options: PrintViewOptions): Promise
   return { bytes, pages: expected.length }
 }
 
-async function printSlides(source: PrintSource, options: PrintViewOptions): Promise<PrintedPdf> {
-  const print = (view: PreparedView) => printView(view, options)
-  startRendering(source, options)
-  const loading = await loadPipePage(source, options)
-  if (!loading) return openPrintView(source, options, print)
-
-  const { page, loaded } = loading
-  page.on('console', line => reportRendering(line, source, options))
-  await withIdleTimeout(page, () => loaded)
-  return print(await withPrintTimeout(prepareView(page, page.errors, source, options), source.slides))
+function printSlides(source: PrintSource, options: PrintViewOptions): Promise<PrintedPdf> {
+  return openPrintView(source, options, view => printView(view, options))
 }

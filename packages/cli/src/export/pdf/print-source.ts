@@ -1,7 +1,6 @@
 import type { Page } from 'playwright-core'
 import type { PrintServer } from '../../slidev/print-server.ts'
 import type { RendererVariant } from './prebuilt/build-renderer.ts'
-import type { PrintContent } from './prebuilt/serve-print-page.ts'
 import { AsyncResource } from 'node:async_hooks'
 import { dirname, resolve } from 'node:path'
 import process from 'node:process'
@@ -28,8 +27,6 @@ export interface PrintSource extends Omit<PrintServer, 'close'>, AsyncDisposable
   readersUrl: string
   /** Hashes everything that the slides are printed from. Slidev may load any file, so its source has none. */
   hashInputs?: () => string
-  /** What the prebuilt renderer's server was given. */
-  prebuilt?: { folder: string; content: PrintContent }
 }
 
 export interface PrintSourceOptions {
@@ -66,7 +63,6 @@ async function startPrebuiltSource(entry: string): Promise<PrintSource | undefin
     waitUntilRendered: page => page.waitForSelector(`html[${STATE_ATTRIBUTE}]`, { state: 'attached' }),
     readersUrl: url + READERS_FILE,
     hashInputs: () => hashPrintPage(content),
-    prebuilt: { folder, content },
     [Symbol.asyncDispose]: close,
   }
 }

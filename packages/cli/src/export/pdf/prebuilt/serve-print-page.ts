@@ -11,7 +11,7 @@ import { toRequestListener } from '../../../server/request-listener.ts'
 import { resolveRequestPath } from '../../../site/serve-folder.ts'
 import { listInstalledFontFolders } from './installed-fonts.ts'
 
-export interface PrintContent {
+interface PrintContent {
   /** The `PrintDeck`. */
   json: string
   deckFolder: string
@@ -29,29 +29,19 @@ export function hashPrintPage({ json, deckFolder }: PrintContent): string {
 /**
  * Serves the print page with a deck's data and images. The path is random, so that other users of the machine can't
  * read the slides.
- * @param renderer its folder, which is served at once
- * @param pendingContent requests for the deck and its images wait for it
  */
-export async function servePrintPage(
-  renderer: string,
-  pendingContent: PrintContent | Promise<PrintContent>,
-): Promise<LocalServer> {
+export async function servePrintPage(rendererFolder: string, { json, deckFolder }: PrintContent): Promise<LocalServer> {
   const base = `/${randomUUID()}/`
-  const fontFolders = listInstalledFontFolders()
-
-  async function findMount(path: string): Promise<[url: string, folder: string]> {
-    const assets = ASSET_FOLDERS.find(name => path.startsWith(`${base}${name}/`))
-    if (assets) return [`${assets}/`, join((await pendingContent).deckFolder, assets)]
-    return fontFolders.find(([url]) => path.startsWith(base + url)) ?? ['', renderer]
-  }
+  const assetFolders = ASSET_FOLDERS.map(name => [`${name}/`, join(deckFolder, name)] as const)
+  const mounts = [...assetFolders, ...listInstalledFontFolders()]
 
   async function respond(request: IncomingMessage, response: ServerResponse): Promise<void> {
     // A snap has its own /tmp, where a cached copy of the slides would stay.
     response.setHeader('cache-control', 'no-store')
     const [path = ''] = request.url!.split('?')
-    if (path === `${base}deck.json`) return void response.end((await pendingContent).json)
+    if (path === `${base}deck.json`) return void response.end(json)
 
-    const [prefix, folder] = await findMount(path)
+    const [prefix, folder] = mounts.find(([url]) => path.startsWith(base + url)) ?? ['', rendererFolder]
     const file = resolveRequestPath(folder, base + prefix, path)
     const content = file && (await readFile(file).catch(() => undefined))
     if (!content) return void response.writeHead(404).end()

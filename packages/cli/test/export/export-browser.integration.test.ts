@@ -11,10 +11,6 @@ import { startLocalServer } from '../../src/server/local-server.ts'
 import { findChromium } from '../../src/slidev/find-chromium.ts'
 import { createProject, PODIUM_CLI, runPodium } from '../run-podium.ts'
 
-const REPORT_PLAYWRIGHT = `process.on('exit', () => {
-  if (Object.keys(require.cache).some(path => path.includes('playwright-core'))) console.log('loaded Playwright')
-})`
-
 const hasFullBrowser = spawnSync('chromium', ['--version']).status === 0
 
 function readIfPresent(path: string): string {
@@ -27,7 +23,7 @@ function readIfPresent(path: string): string {
 
 /** Exports an article that no cache has, with a browser that records its launches. `guard` is a line of shell. */
 function startExport({ guard = '', body = '', env = {} } = {}) {
-  const folder = createProject({ 'report.cjs': REPORT_PLAYWRIGHT })
+  const folder = createProject()
   const tmp = createProject()
   const browser = join(folder, 'browser.sh')
   const log = join(folder, 'launches')
@@ -38,18 +34,16 @@ function startExport({ guard = '', body = '', env = {} } = {}) {
   )
   chmodSync(browser, 0o755)
 
-  const child = spawn(process.execPath, ['--require', join(folder, 'report.cjs'), PODIUM_CLI, 'export', 'talk.md'], {
+  const child = spawn(process.execPath, [PODIUM_CLI, 'export', 'talk.md'], {
     cwd: folder,
     env: { ...process.env, ...env, TMPDIR: tmp, PODIUM_CHROMIUM: browser },
+    stdio: ['ignore', 'ignore', 'pipe'],
   })
-  const result = Promise.all([once(child, 'exit'), text(child.stdout), text(child.stderr)]).then(
-    ([[status], stdout, stderr]) => ({
-      status,
-      stderr,
-      hasPdf: existsSync(join(folder, 'talk.pdf')),
-      usedPlaywright: stdout.includes('loaded Playwright'),
-    }),
-  )
+  const result = Promise.all([once(child, 'exit'), text(child.stderr)]).then(([[status], stderr]) => ({
+    status,
+    stderr,
+    hasPdf: existsSync(join(folder, 'talk.pdf')),
+  }))
 
   const listLaunches = () => readIfPresent(log).split('\n').filter(Boolean)
   // The headless shell's helpers don't name the profile, but they are in the process group of their launch.
@@ -67,11 +61,11 @@ function startExport({ guard = '', body = '', env = {} } = {}) {
 }
 
 describe.runIf(process.platform === 'linux')("an article's export", { timeout: 300_000 }, () => {
-  it('draws diagrams and prints in one browser, without Playwright', async () => {
+  it('draws diagrams and prints in one browser', async () => {
     const run = startExport({ body: `\n\`\`\`mermaid\nflowchart LR\n  a --> b${Date.now()}\n\`\`\`\n` })
     const { stderr, ...result } = await run.result
     expect(stderr).not.toContain('warning')
-    expect(result).toEqual({ status: 0, hasPdf: true, usedPlaywright: false })
+    expect(result).toEqual({ status: 0, hasPdf: true })
     expect(run.listLaunches()).toHaveLength(1)
     await run.expectNoLeftovers()
   })
@@ -97,15 +91,17 @@ describe.runIf(process.platform === 'linux')("an article's export", { timeout: 3
     expect(pages.filter(page => page.includes('Egg')).map(page => page.includes('Frog'))).toEqual([false, true])
   })
 
-  it('prints with Playwright if the browser fails to start', async () => {
-    const run = startExport({ guard: 'case "$*" in */profile-*) exit 1 ;; esac' })
-    expect(await run.result).toMatchObject({ status: 0, hasPdf: true, usedPlaywright: true })
+  it('prints one line if the browser fails to start', async () => {
+    const run = startExport({ guard: `[ "$1" = --version ] || { echo 'FATAL: broken' >&2; exit 1; }` })
+    const stderr = expect.stringMatching(/^error: .* failed to start: FATAL: broken\. Repair.*\n$/m)
+    expect(await run.result).toEqual({ status: 1, hasPdf: false, stderr })
     await run.expectNoLeftovers()
   })
 
-  it('prints with Playwright if the deck needs Slidev', { tags: ['slow'] }, async () => {
+  it('uses the same browser if the deck needs Slidev', { tags: ['slow'] }, async () => {
     const run = startExport({ env: { PODIUM_RENDERER: 'slidev' } })
-    expect(await run.result).toMatchObject({ status: 0, hasPdf: true, usedPlaywright: true })
+    expect(await run.result).toMatchObject({ status: 0, hasPdf: true })
+    expect(run.listLaunches()).toHaveLength(1)
     await run.expectNoLeftovers()
   })
 

@@ -42,7 +42,7 @@ async function compareLaterRuns(folder: string): Promise<void> {
   const run = (args: string[], reusesOutputs = false) =>
     measureRun({ args: ['bin/podium.js', ...args, '--output'], cwd: clone, out: join(folder, 'out'), reusesOutputs })
 
-  // The first run simulates the scenes, and builds the renderer, the web editor and the playground.
+  // The first run simulates the scenes, and builds the renderer and the playground.
   await run(['build'])
 
   const atOnce = await run(['export'])

@@ -27,7 +27,7 @@ jobs:
       - id: pages
         uses: actions/configure-pages@v6
       - run: npm ci
-      - run: npm run build -- --base "$SITE_URL/"
+      - run: npm run build -- --editor --base "$SITE_URL/"
         env:
           SITE_URL: ${{ steps.pages.outputs.base_url }}
       - uses: actions/upload-pages-artifact@v5

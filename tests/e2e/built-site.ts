@@ -95,11 +95,11 @@ async function buildSmallSite(out: string): Promise<void> {
       const article = join(projectRoot, `tests/fixtures/small-site/pods.${language}.md`)
       decks.push({ ...(await compileArticle(article, { outDir: join(folder, language) })), pdf: false })
     }
-    await buildSite({ decks, out })
+    await buildSite({ decks, out, editor: true })
   })
 }
 
-/** Returns the folder of a site like the talk's, with two languages, the playground and the web editor, but few slides. */
+/** Returns the folder of a site like the talk's, with two languages and the playground, but few slides. It has the web editor. */
 export function getSmallSite(): Promise<string> {
   return buildCached('small-site', buildSmallSite)
 }

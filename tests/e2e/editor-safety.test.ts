@@ -1,7 +1,7 @@
 import type { Browser, Page } from 'playwright-chromium'
 import type { FileServer } from './serve.ts'
 import { Buffer } from 'node:buffer'
-import { mkdtemp, readFile, rm } from 'node:fs/promises'
+import { mkdtemp, readFile, rename, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
@@ -143,6 +143,20 @@ it('asks before another file replaces unsaved edits', async () => {
   expect(await getTextbox().inputValue()).toContain('Unsaved.')
   await Promise.all([page.waitForEvent('dialog').then(dialog => dialog.accept()), dropFile('b.md', '# Other\n\nText.')])
   await expect.poll(() => getTextbox().inputValue()).toBe('# Other\n\nText.')
+})
+
+it('restores unsaved work once a site that lost its editor has it again', async () => {
+  await dropFile('a.md', LESSON)
+  await append('\n## Mine\n\nUnsaved.')
+  await page.evaluate(() => navigator.serviceWorker.ready.then(() => {}))
+  page.on('dialog', dialog => void dialog.accept())
+
+  await rename(join(folder, 'desk'), join(folder, 'removed'))
+  const response = await page.reload().finally(() => rename(join(folder, 'removed'), join(folder, 'desk')))
+  expect(response?.status()).toBe(404)
+
+  await page.reload()
+  await expect.poll(readTitles).toContain('Mine')
 })
 
 it('restores unsaved work that release 9b7368f stored', async () => {

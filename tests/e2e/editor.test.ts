@@ -9,7 +9,7 @@ import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { parseSync } from '@slidev/parser'
 import { describe, expect, it } from 'vitest'
-import { resolveProjectPath } from '#base/paths'
+import { projectRoot, resolveProjectPath } from '#base/paths'
 import { compile } from '#compiler'
 import { compileArticle } from '../../packages/cli/src/deck/compile.ts'
 import { buildBrandingCss } from '../../packages/cli/src/slidev/branding-plugin.ts'
@@ -131,6 +131,19 @@ describe('the web editor', () => {
 
     expect(licenses.match(/(?<=^## )(?:elkjs|katex)(?= - )/gm)).toEqual(['elkjs', 'katex'])
     expect(sizes.reduce((sum, size) => sum + size) / 1000).toBeLessThan(BUDGETS.editor)
+  })
+
+  it('has the licences of its fonts and packages, but no local paths and no development build of Vue', async () => {
+    const folder = join(site, 'desk')
+    const licenses = await readFile(join(folder, 'licenses.txt'), 'utf8')
+    expect(licenses).toMatch(/^## @vue\/runtime-dom - /m)
+    expect(licenses).toMatch(/^## @fontsource-variable\/inter - [\s\S]*SIL OPEN FONT LICENSE/m)
+
+    const names = (await readdir(folder, { recursive: true })).filter(name => /\.(?:js|html|css)$/.test(name))
+    for (const name of [...names, `../${editorFileName}`]) {
+      const text = await readFile(join(folder, name), 'utf8')
+      expect(text.includes(join(projectRoot, 'packages')) || text.includes('[Vue warn]'), name).toBe(false)
+    }
   })
 
   it('adds a sentence with its button, which never wraps onto its own line on a phone', async () => {

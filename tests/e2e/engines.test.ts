@@ -3,8 +3,8 @@ import type { FileServer } from './serve.ts'
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import { getBuiltSite } from './built-site.ts'
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
+import { getBuiltSite, getSmallSite } from './built-site.ts'
 import { firefox } from './engines/firefox.ts'
 import { webkit } from './engines/webkit.ts'
 import { serveFolder } from './serve.ts'
@@ -25,6 +25,7 @@ function measureFit(selector: string): number {
 
 describe.each([webkit, firefox])('the site in $name', ({ name, missing, launch }) => {
   let folder: string
+  let editorSite: string
   let home: string
   let server: FileServer
   let tab: Tab
@@ -32,6 +33,7 @@ describe.each([webkit, firefox])('the site in $name', ({ name, missing, launch }
   beforeAll(async () => {
     if (missing) return console.warn(`Skipping the ${name} tests: install ${missing} (Debian package names).`)
     folder = await getBuiltSite()
+    editorSite = await getSmallSite()
     server = await serveFolder(folder, '/course/')
     home = await mkdtemp(join(tmpdir(), 'podium-test-'))
     tab = await launch(home)
@@ -88,7 +90,10 @@ describe.each([webkit, firefox])('the site in $name', ({ name, missing, launch }
   })
 
   it('scales slides to their frames in the web editor', async () => {
-    await tab.goto(`${server.url}desk/?lang=en`)
+    const editorServer = await serveFolder(editorSite)
+    onTestFinished(() => editorServer.close())
+
+    await tab.goto(`${editorServer.url}desk/?lang=en`)
     await poll(readText, '.empty button.link').not.toBe('')
     await click('.empty button.link')
     await poll(readText, '.grid .canvas-inner').toContain('Why is the sky blue?')

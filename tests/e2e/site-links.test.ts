@@ -13,7 +13,7 @@ it('links only to files, slides and headings that the site has', async () => {
   const root = new URL(site.url())
   const routes = new Set((await readSourceSlides(decks[0]!.entry)).map(({ alias }) => `#/${alias}`))
   // A script sets the link in 404.html, which site-header.test.ts checks.
-  const pages = (await readdir(site.folder(), { recursive: true })).filter(name => /(?<!^desk|^404)\.html$/.test(name))
+  const pages = (await readdir(site.folder(), { recursive: true })).filter(name => /(?<!^404)\.html$/.test(name))
   const broken: string[] = []
   let count = 0
   for (const name of pages) {

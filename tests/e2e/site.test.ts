@@ -202,11 +202,9 @@ it('loads no resources from other hosts', async () => {
   }
 })
 
-it('contains only one 404.html, no _redirects and, outside the editor, no Mermaid, Monaco or KaTeX', async () => {
+it('contains only one 404.html, and no _redirects, web editor, Mermaid, Monaco or KaTeX', async () => {
   const names = await readdir(site.folder(), { recursive: true })
-  expect(
-    names.filter(name => !name.startsWith('desk/') && /404\.html|_redirects|mermaid|monaco|katex/i.test(name)),
-  ).toEqual(['404.html'])
+  expect(names.filter(name => /^desk|404\.html|_redirects|mermaid|monaco|katex/i.test(name))).toEqual(['404.html'])
 })
 
 it('contains no local paths and no development build of Vue', async () => {
@@ -219,7 +217,7 @@ it('contains no local paths and no development build of Vue', async () => {
 })
 
 it('includes the licences of its fonts and packages next to each page', async () => {
-  for (const page of ['en', 'fr', 'en/read', 'fr/read', 'play', 'desk']) {
+  for (const page of ['en', 'fr', 'en/read', 'fr/read', 'play']) {
     const text = await readFile(join(site.folder(), page, 'licenses.txt'), 'utf8')
     if (!page.endsWith('read')) expect(text, page).toMatch(/^## @vue\/runtime-dom - /m)
     if (page !== 'play') expect(text, page).toMatch(/^## @fontsource-variable\/inter - [\s\S]*SIL OPEN FONT LICENSE/m)

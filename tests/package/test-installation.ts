@@ -204,7 +204,7 @@ export function testFeatures({ directory, runPodium, present }: Installation): v
   })
 
   it.runIf(isFullRun)('builds the talk’s own site (needs npm run test:full)', async () => {
-    await runPodium('build', '--out', 'talk')
+    await runPodium('build', '--editor', '--out', 'talk')
     expect(await readdir(join(directory, 'talk'))).toEqual(
       expect.arrayContaining(['index.html', 'en', 'fr', 'play', 'desk']),
     )

@@ -44,13 +44,14 @@ export default defineSubcommand({
     },
     notes: { type: 'boolean', description: 'Publish the speaker notes, in presenter mode and as a PDF' },
     playground: { type: 'boolean', description: 'Include the simulated cluster even if no slide uses it' },
+    editor: { type: 'boolean', description: 'Include the web editor, in which visitors make their own slides' },
   },
-  async run({ _: paths, output: out = getDefaultSitePath(paths), base, notes, playground, ...args }) {
+  async run({ _: paths, output: out = getDefaultSitePath(paths), base, notes, playground, editor, ...args }) {
     const source = { ...args, downloadImages: args['download-images'], allowLeaks: args['allow-leaks'] }
     const build = (decks: (CompiledDeck & SiteDeck)[], course?: CourseIndex[]) =>
       withOutputWarnings(source.strict, async onWarning => {
         await withPhase('Building the site', () =>
-          buildSite({ decks, course, out, base, notes, playground, onWarning }),
+          buildSite({ decks, course, out, base, notes, playground, editor, onWarning }),
         )
         for (const deck of decks) {
           const folder = relative(process.cwd(), resolve(out, getDeckFolder(deck, { decks }))) || '.'

@@ -3,7 +3,6 @@ import type { Site, SiteFolders } from './site.ts'
 import { cp } from 'node:fs/promises'
 import extension from '#extension'
 import { withProgress } from '../log/progress.ts'
-import { hasEditor } from './site.ts'
 import { writeSharedFiles } from './write-shared-files.ts'
 
 /** Writes what a site's decks share while they are built, then merges the two folders. */
@@ -12,7 +11,7 @@ export async function buildPages(
   { slides: out, pages }: SiteFolders,
   building: Promise<BuiltDeck[]>,
 ): Promise<void> {
-  if (hasEditor(site))
+  if (site.hasEditor)
     await withProgress('Building the web editor', async () => (await import('./copy-editor.ts')).copyEditor(pages))
   const hooks = await extension.loadSite?.()
   const playgroundFiles = await hooks?.writePlayground(site, pages)

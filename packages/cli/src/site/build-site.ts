@@ -2,6 +2,7 @@ import type { CourseIndex, Site, SiteDeck } from './site.ts'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { resolve } from 'node:path'
 import { UserError } from '#base/errors'
+import { editorFileName } from '#editor'
 import extension from '#extension'
 import { shareBrowser } from '../browser/shared-browser.ts'
 import { waitForAll } from '../export/wait-for-all.ts'
@@ -13,6 +14,7 @@ import { statEntry } from '../safe-write/real-path.ts'
 import { buildDecks } from './build-decks.ts'
 import { keepUsersNotFoundPage } from './keep-users-not-found-page.ts'
 import {
+  EDITOR_FOLDER,
   HANDOUT_FILES,
   PLAYGROUND_FOLDER,
   READING_FOLDER,
@@ -39,6 +41,8 @@ export interface SiteOptions {
   onWarning?: (warning: string) => void
   /** Includes the cluster playground even if no deck has a scene, a recording or an exercise. */
   playground?: boolean
+  /** Includes the web editor. */
+  editor?: boolean
 }
 
 /**
@@ -75,7 +79,7 @@ async function disableJekyll(draft: string, out: string): Promise<void> {
 const PAGE_FILES = ['index.html', 'sw.js']
 
 /** The files with fixed names that a user's own files are most likely to collide with. */
-function listExpectedFiles(decks: SiteDeck[]): string[] {
+function listExpectedFiles({ decks, editor }: SiteOptions): string[] {
   const deckFiles = decks.flatMap(deck => {
     const { article, pdf = true } = deck
     return [
@@ -88,7 +92,8 @@ function listExpectedFiles(decks: SiteDeck[]): string[] {
   })
   const homeFiles = getRootUrl({ decks }) ? [...PAGE_FILES, 'share.png'] : [getHomePath({ decks })]
   const sharedFiles = [...homeFiles, 'favicon.svg', SITE_SCRIPT, SEARCH_INDEX]
-  return [...deckFiles, ...sharedFiles, ...PAGE_FILES.map(name => `${PLAYGROUND_FOLDER}/${name}`)]
+  const editorFiles = editor ? [editorFileName, ...PAGE_FILES.map(name => `${EDITOR_FOLDER}/${name}`)] : []
+  return [...deckFiles, ...sharedFiles, ...editorFiles, ...PAGE_FILES.map(name => `${PLAYGROUND_FOLDER}/${name}`)]
 }
 
 /** Rejects an unsafe output folder before the articles are compiled. */
@@ -107,15 +112,15 @@ export function assertCanWriteSite(out: string, articles: readonly string[]): vo
  * @throws UserError with Slidev's output if a deck doesn't build
  */
 export async function buildSite(options: SiteOptions): Promise<void> {
-  const { decks, course, out, base = './', notes = false, playground, onWarning } = options
+  const { decks, course, out, base = './', notes = false, playground, editor, onWarning } = options
   const address = parseBaseUrl(base)
   const hooks = await extension.loadSite?.()
   const published = decks.map(deck => ({ ...deck, citedArticle: getPublishedSource(deck) }))
   const playgrounds = hooks ? await Promise.all(published.map(hooks.describePlayground)) : []
   hooks?.assertUniqueExercises(playgrounds)
   const hasPlayground = hooks !== undefined && (playground || playgrounds.some(({ isNeeded }) => isNeeded))
-  const output = { path: out, expectedFiles: listExpectedFiles(decks), listFilesWithoutManifest: listSiteFiles }
-  const site = { decks, course, address, notes, hasPlayground, playgrounds, onWarning }
+  const output = { path: out, expectedFiles: listExpectedFiles(options), listFilesWithoutManifest: listSiteFiles }
+  const site = { decks, course, address, notes, hasEditor: editor, hasPlayground, playgrounds, onWarning }
   await writeOutputFolder(output, async draft => {
     await shareBrowser(() => writeSite(site, draft))
     await disableJekyll(draft, out)

@@ -79,7 +79,7 @@ function describeDeck(deck: SiteDeck): CacheKey<SiteDeck, HashedField> {
 }
 
 /** A deck reads `playgrounds` only through `hasPlayground`. */
-function describeSite(site: Site, { lesson }: SiteDeck): CacheKey<Site, 'playgrounds' | 'onWarning'> {
+function describeSite(site: Site, { lesson }: SiteDeck): CacheKey<Site, 'playgrounds' | 'hasEditor' | 'onWarning'> {
   const { decks, course, address, notes, hasPlayground } = site
   return {
     // A lesson doesn't depend on the other lessons.

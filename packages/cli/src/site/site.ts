@@ -63,6 +63,7 @@ export interface Site {
   address: string | undefined
   notes: boolean
   onWarning?: (warning: string) => void
+  hasEditor?: boolean
   hasPlayground: boolean
   /** What each deck needs from `play/`. */
   playgrounds?: readonly DeckPlayground[]
@@ -86,11 +87,6 @@ export function getDeckFolder({ lesson, language }: SiteDeck, { decks }: SiteLay
 /** Relative to a deck. */
 export function getRootUrl({ decks }: SiteLayout): string {
   return decks.length > 1 || decks[0]?.lesson ? '../' : ''
-}
-
-/** Only a site with one deck in several languages includes the web editor. */
-export function hasEditor({ decks, course }: Site): boolean {
-  return decks.length > 1 && !course
 }
 
 /** Relative to the root, where a single deck has its slides. */

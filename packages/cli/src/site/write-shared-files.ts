@@ -33,7 +33,7 @@ import {
   SEARCH_INDEX,
   SITE_SCRIPT,
 } from './site-paths.ts'
-import { getDeckFolder, getHomePath, getRootUrl, hasEditor } from './site.ts'
+import { getDeckFolder, getHomePath, getRootUrl } from './site.ts'
 import { addTrailingSlashScripts } from './trailing-slash.ts'
 import { listAliasFolders, writeRedirects } from './write-redirects.ts'
 
@@ -173,7 +173,7 @@ export async function writeSharedFiles(
     ...data,
     image: (site.address ?? './') + (data.home ? 'cover.png' : SHARE_IMAGE),
     style: await writeHomeStyles(out, look, JSON.stringify(sections)),
-    hasEditor: hasEditor(site),
+    hasEditor: site.hasEditor,
     isDark: colorSchema === 'dark',
   })
   const errorLook = { style: await readPageStyles('not-found.css', look), isDark: colorSchema === 'dark' }

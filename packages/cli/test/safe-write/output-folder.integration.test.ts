@@ -100,6 +100,7 @@ it("replaces an earlier release's site, but not the user's files or another site
     ...createReleasedPage('en/', ['assets/a.js'], ['cover.png', 'slides.pdf', 'handout.pdf', 'stills/1.json']),
     ...createReleasedPage('en/read/', ['read.js'], ['share.png', 'scenes/hub.wide.svg']),
     ...createReleasedPage('play/', ['fr.html'], ['share.fr.png']),
+    ...createReleasedPage('desk/', ['assets/editor.js'], []),
   })
   await build({ 'index.html': 'new' })
   expect(readFiles(site)).toEqual({ ...kept, 'index.html': 'new' })

@@ -33,7 +33,8 @@ async function writeSite(
   const files = decks.flatMap(deck =>
     ['index.html', 'cover.png', 'handout.pdf', 'read/index.html'].map(name => getDeckFolder(deck, site) + name),
   )
-  for (const name of ['play/index.html', ...files]) {
+  const editorFiles = site.hasEditor ? ['desk/index.html', 'desk.html'] : []
+  for (const name of ['play/index.html', ...editorFiles, ...files]) {
     await mkdir(dirname(join(out, name)), { recursive: true })
     await writeFile(join(out, name), '# Title\n')
   }
@@ -94,14 +95,21 @@ it('shows each language at the root, with its exercises and further study', asyn
   expect(english).toMatch(/Further study[\s\S]*On appendix/)
   expect(english).toContain('aria-hidden="true"><path/></svg>')
   expect(listLinks(french!)).toEqual(
-    expect.arrayContaining([
-      'fr/',
-      'fr/read/#appendix',
-      'play/fr.html#task/typo',
-      'play/fr.html#sheet',
-      'desk/?lang=fr',
-    ]),
+    expect.arrayContaining(['fr/', 'fr/read/#appendix', 'play/fr.html#task/typo', 'play/fr.html#sheet']),
   )
+})
+
+it.each([
+  ['one deck', { decks: [createDeck('fr')] }, 'home.html'],
+  ['two languages', { decks: [createDeck('en'), createDeck('fr')] }, 'index.html'],
+  ['a course', { decks: [createDeck('fr', 'images')], course: [{ language: 'fr', title: 'Web' }] }, 'index.html'],
+])('links to the web editor only if a site of %s has it', async (_, options, home) => {
+  const withEditor = await writeSite({ ...options, hasEditor: true })
+  expect(listLinks(await withEditor.read(home))).toContain('desk/?lang=fr')
+  expect((await withEditor.readPrecached('')).filter(name => name.startsWith('desk'))).toEqual([])
+
+  const { read } = await writeSite(options)
+  for (const name of [home, '404.html', 'sw.js', 'site.js']) expect(await read(name), name).not.toMatch(/\bdesk[./]/)
 })
 
 it('lists a course’s lessons in each language, and precaches only one lesson per worker', async () => {

@@ -1,6 +1,5 @@
 import type { Simulation } from './simulation.ts'
 import { parse, stringify } from 'devalue'
-import { truncateTrace } from './message-trace.ts'
 
 /** V8 clones a whole object much faster than it adds the properties one by one. */
 function copyShallow(value: object): unknown[] | Map<unknown, unknown> | Set<unknown> | Record<string, unknown> {
@@ -31,16 +30,19 @@ export function checkpoint(simulation: Simulation): Simulation {
   return deepCopy(simulation)
 }
 
+/** The last message remains, because the next one's ID derives from it. */
+function omitHistory(simulation: Simulation): Simulation {
+  return { ...simulation, trace: simulation.trace.slice(-1) }
+}
+
 /** Like `checkpoint`, but without the message history. */
 export function copyWithoutHistory(simulation: Simulation): Simulation {
-  const copy = checkpoint(simulation)
-  truncateTrace(copy.trace)
-  return copy
+  return checkpoint(omitHistory(simulation))
 }
 
 /** Serializes a simulation without its message history: 60 kB gzipped for a small cluster. */
 export function serializeSimulation(simulation: Simulation): string {
-  return stringify(copyWithoutHistory(simulation))
+  return stringify(omitHistory(simulation))
 }
 
 /** Restores a simulation from the output of `serializeSimulation`. */

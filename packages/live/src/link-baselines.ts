@@ -39,6 +39,9 @@ export async function listStepBaselines(step: string): Promise<string[]> {
   return (await listBaselines()).filter(name => name.split('@')[0] === step)
 }
 
+/** Creating a link needs a state several times, and each is computed from all the earlier ones. */
+const states = new Map<string, unknown>()
+
 /**
  * Returns the frozen state of a step, such as `node-lost/3` (zero-based).
  * @throws Error if the step has no baseline
@@ -48,7 +51,8 @@ export async function getBaseline(name: string): Promise<LinkState> {
   const { steps } = await loadBaselines()
   let state: unknown
   for (const [step, diff] of Object.entries(steps)) {
-    state = applyJsonDiff(state, diff)
+    if (!states.has(step)) states.set(step, applyJsonDiff(state, diff))
+    state = states.get(step)
     if (step === name) break
   }
   return state as LinkState

@@ -15,7 +15,7 @@ const slides = [
 async function createFinishedPdf() {
   const pdf = await PDFDocument.create()
   slides.forEach(() => pdf.addPage([735, 414]))
-  const { bytes } = await finishPdf(await pdf.save(), slides, { author: 'Zoé', subject: 'Kubernetes' })
+  const bytes = await finishPdf(await pdf.save(), slides, { author: 'Zoé', subject: 'Kubernetes' })
   return readPdf(bytes)
 }
 

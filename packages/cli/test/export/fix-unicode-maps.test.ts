@@ -5,8 +5,8 @@ import { setPdfCreator } from '../../src/export/pdf/creator-metadata.ts'
 import { finishPdf } from '../../src/export/pdf/finish-pdf.ts'
 import { readPdfText } from '../../src/export/pdf/read-pdf.ts'
 
-async function finishSlides(bytes: Uint8Array): Promise<Uint8Array> {
-  return (await finishPdf(bytes, [{ slide: 1, title: '', isChapter: false }], {})).bytes
+function finishSlides(bytes: Uint8Array): Promise<Uint8Array> {
+  return finishPdf(bytes, [{ slide: 1, title: '', isChapter: false }], {})
 }
 
 /** Writes 车 as Chromium does, with a glyph that the font maps to another character, and reads it back. */

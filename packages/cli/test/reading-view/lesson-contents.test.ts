@@ -103,6 +103,6 @@ it('finds a chapter’s page in a PDF where a slide has several', async () => {
   slides.forEach(() => pdf.addPage())
   const pages = slides.map(slide => ({ slide, title: 'Slide', isChapter: false }))
   const file = join(contents.path, 'slides.pdf')
-  await writeFile(file, (await finishPdf(await pdf.save(), pages, {})).bytes)
+  await writeFile(file, await finishPdf(await pdf.save(), pages, {}))
   expect((await resolvePdfPages(contents, file)).chapters.map(({ pdfPage }) => pdfPage)).toEqual([2, 5])
 })

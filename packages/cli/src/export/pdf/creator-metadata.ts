@@ -1,5 +1,4 @@
 import type { PDFDocument } from 'pdf-lib'
-import type { PdfFile } from './pdf-file.ts'
 import { Buffer } from 'node:buffer'
 import { readFile } from 'node:fs/promises'
 import { UserError } from '#base/errors'
@@ -7,15 +6,14 @@ import { isChromiumProducer, isUnmarkedExport } from '../../migrations/unmarked-
 import { backUpFile, computeChecksum } from '../../safe-write/backup.ts'
 import { assertCanOverwrite } from '../../safe-write/overwrite.ts'
 import { resolveRealPath, statEntry } from '../../safe-write/real-path.ts'
-import { fixUnicodeMaps } from './fix-unicode-maps.ts'
-import { openChromiumPdf } from './open-chromium-pdf.ts'
-import { encodeText, getDict, UnsupportedPdfError } from './pdf-file.ts'
 
 /** The Creator field, by which a later export recognizes the PDF as its own. */
 const PDF_CREATOR = 'Podium'
 
 /** By default pdf-lib pauses for a timer every 50 or 100 objects, and a tagged PDF has thousands. */
 const OBJECTS_PER_TICK = 5_000
+/** Tags compress better in larger streams than the 50 objects of `PDFDocument.save`. */
+const OBJECTS_PER_STREAM = 200
 
 export async function loadPdf(bytes: Uint8Array): Promise<PDFDocument> {
   const { PDFDocument } = await import('pdf-lib')
@@ -27,39 +25,22 @@ const RE_CHECKSUM_TRAILER = /%podium:([\da-f]+)\nstartxref\s+\d+\s+%%EOF\s*$/
 const MAX_TRAILER_BYTES = 100
 
 /** Serializes a PDF with searchable text, marked as Podium's and with its checksum. */
-async function saveGeneratedPdf(pdf: PdfFile): Promise<Uint8Array> {
-  fixUnicodeMaps(pdf)
-  getDict(pdf, pdf.trailer, 'Info')?.set('Creator', encodeText(PDF_CREATOR)).set('Producer', encodeText(PDF_CREATOR))
+export async function saveGeneratedPdf(pdf: PDFDocument): Promise<Uint8Array> {
+  const { PDFStreamWriter } = await import('pdf-lib')
+  const { fixUnicodeMaps } = await import('./fix-unicode-maps.ts')
 
-  const bytes = Buffer.from(await pdf.save())
+  fixUnicodeMaps(pdf)
+  pdf.setCreator(PDF_CREATOR)
+  pdf.setProducer(PDF_CREATOR)
+
+  const writer = PDFStreamWriter.forContext(pdf.context, OBJECTS_PER_TICK, true, OBJECTS_PER_STREAM)
+  const bytes = Buffer.from(await writer.serializeToBuffer())
   const body = bytes.subarray(0, bytes.lastIndexOf('startxref'))
   return Buffer.concat([body, Buffer.from(`%podium:${computeChecksum(body)}\n`), bytes.subarray(body.length)])
 }
 
-export interface EditedPdf {
-  bytes: Uint8Array
-  /** The edited objects, unless it took pdf-lib to read them. */
-  chromiumPdf?: PdfFile
-}
-
-/** Edits a printed PDF and saves it as Podium's. `edit` runs again with pdf-lib if the fast reader gives up. */
-export async function editPdf(printed: Uint8Array, edit?: (pdf: PdfFile) => void): Promise<EditedPdf> {
-  try {
-    const chromiumPdf = openChromiumPdf(printed)
-    edit?.(chromiumPdf)
-    return { bytes: await saveGeneratedPdf(chromiumPdf), chromiumPdf }
-  } catch (error) {
-    if (!(error instanceof UnsupportedPdfError)) throw error
-  }
-
-  const { wrapPdfDocument } = await import('./wrap-pdf-document.ts')
-  const pdf = wrapPdfDocument(await loadPdf(printed), OBJECTS_PER_TICK)
-  edit?.(pdf)
-  return { bytes: await saveGeneratedPdf(pdf) }
-}
-
 export async function setPdfCreator(printed: Uint8Array): Promise<Uint8Array> {
-  return (await editPdf(printed)).bytes
+  return saveGeneratedPdf(await loadPdf(printed))
 }
 
 function hasValidChecksum(bytes: Buffer): boolean {

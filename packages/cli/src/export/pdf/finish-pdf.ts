@@ -1,7 +1,6 @@
-import type { EditedPdf } from './creator-metadata.ts'
-import type { PdfDict, PdfFile, PdfValue } from './pdf-file.ts'
-import { editPdf } from './creator-metadata.ts'
-import { createDict, encodeText, getArray, getDict, listPages, lookUp } from './pdf-file.ts'
+import type { PDFDocument, PDFRef } from 'pdf-lib'
+import { PDFDict, PDFHexString, PDFName } from 'pdf-lib'
+import { loadPdf, saveGeneratedPdf } from './creator-metadata.ts'
 
 export interface PdfPageInfo {
   /** One-based. Several pages may show the same slide. */
@@ -20,12 +19,12 @@ export interface PdfMetadata {
 
 interface OutlineNode {
   title: string
-  page: PdfValue
+  page: PDFRef
   entries: OutlineNode[]
 }
 
 /** Nests slides under their chapter. Slides before the first chapter are at the top level. */
-function buildOutline(pages: PdfPageInfo[], pageRefs: PdfValue[]): OutlineNode[] {
+function buildOutline(pages: PdfPageInfo[], pageRefs: PDFRef[]): OutlineNode[] {
   const top: OutlineNode[] = []
   let chapter: OutlineNode | undefined
   for (const [index, { slide, title, isChapter }] of pages.entries()) {
@@ -42,46 +41,57 @@ function buildOutline(pages: PdfPageInfo[], pageRefs: PdfValue[]): OutlineNode[]
   return top
 }
 
-/** Adds an outline item with its descendants, and returns the number of those too. */
-function writeOutline(pdf: PdfFile, dict: PdfDict, entries: OutlineNode[]): { ref: string; count: number } {
-  const ref = pdf.add(dict)
-  let previous: { ref: string; item: PdfDict } | undefined
-  let count = 0
+/** Writes the items below an outline or one of its items, and returns the number of descendants. */
+function writeOutline(pdf: PDFDocument, parent: PDFRef, entries: OutlineNode[]): number {
+  if (entries.length === 0) return 0
+  const { context } = pdf
+  const refs = entries.map(() => context.nextRef())
+  let count = entries.length
 
-  for (const { title, page, entries: children } of entries) {
-    const item = createDict({ Parent: ref, Dest: [page, '/Fit'], Title: encodeText(title) })
-    const child = writeOutline(pdf, item, children)
-    if (previous) item.set('Prev', previous.ref)
-    else dict.set('First', child.ref)
-    previous?.item.set('Next', child.ref)
-    previous = { ref: child.ref, item }
-    count += child.count + 1
+  for (const [index, { title, page, entries: children }] of entries.entries()) {
+    const ref = refs[index]!
+    const item = context.obj({
+      Title: PDFHexString.fromText(title),
+      Dest: [page, 'Fit'],
+      Parent: parent,
+      Prev: refs[index - 1],
+      Next: refs[index + 1],
+    })
+    context.assign(ref, item)
+    count += writeOutline(pdf, ref, children)
   }
-  if (previous) dict.set('Last', previous.ref).set('Count', `${count}`)
-  return { ref, count }
+
+  const dict = context.lookup(parent, PDFDict)
+  dict.set(PDFName.of('First'), refs[0]!)
+  dict.set(PDFName.of('Last'), refs.at(-1)!)
+  dict.set(PDFName.of('Count'), context.obj(count))
+  return count
 }
 
 /** Labels each page with its slide number: `25`, or `25.1`, `25.2` if the slide has several pages. */
-function buildPageLabels(pages: PdfPageInfo[]): PdfValue[] {
+function buildPageLabels(pages: PdfPageInfo[]) {
   return pages.flatMap(({ slide }, page) => {
     if (slide === pages[page - 1]?.slide) return []
     const hasMore = slide === pages[page + 1]?.slide
-    const label = createDict(hasMore ? { P: encodeText(`${slide}.`), S: '/D' } : { P: encodeText(`${slide}`) })
-    return [`${page}`, label]
+    const label = hasMore ? { P: PDFHexString.fromText(`${slide}.`), S: 'D' } : { P: PDFHexString.fromText(`${slide}`) }
+    return [page, label]
   })
 }
 
 /** Sets each link's alternative text: the title for a slide, the URL for a web page. */
-function describeLinks(pdf: PdfFile, pages: PdfPageInfo[]): void {
-  for (const link of listPages(pdf).flatMap(page => getArray(pdf, page, 'Annots'))) {
+function describeLinks(pdf: PDFDocument, pages: PdfPageInfo[]): void {
+  const pagesBySlide = Map.groupBy(pages, ({ slide }) => slide)
+
+  for (const ref of pdf.getPages().flatMap(({ node }) => node.Annots()?.asArray() ?? [])) {
+    const link = pdf.context.lookup(ref, PDFDict)
+    const url = link.lookupMaybe(PDFName.of('A'), PDFDict)?.get(PDFName.of('URI'))
+
     // Chromium's destination name for a slide's first page starts with the slide number.
-    const destination = lookUp(pdf, link, 'Dest')
-    const slide = typeof destination === 'string' ? Number.parseInt(destination.slice(1)) : undefined
+    const destination = link.lookupMaybe(PDFName.of('Dest'), PDFName)?.decodeText() ?? ''
+    const title = pagesBySlide.get(Number.parseInt(destination))?.[0]?.title
 
-    const title = pages.find(page => page.slide === slide)?.title
-
-    const description = lookUp(pdf, link, 'A', 'URI') ?? (title && encodeText(title))
-    if (description) getDict(pdf, link)?.set('Contents', description)
+    const description = url ?? (title && PDFHexString.fromText(title))
+    if (description) link.set(PDFName.of('Contents'), description)
   }
 }
 
@@ -91,21 +101,25 @@ function describeLinks(pdf: PdfFile, pages: PdfPageInfo[]): void {
  * @param bytes the PDF; its pages, text and tags are unchanged
  * @param pages one entry per page, in order
  */
-export function finishPdf(
+export async function finishPdf(
   bytes: Uint8Array,
   pages: PdfPageInfo[],
   { author, subject }: PdfMetadata,
-): Promise<EditedPdf> {
-  return editPdf(bytes, pdf => {
-    const catalog = getDict(pdf, pdf.trailer, 'Root')
-    const outline = writeOutline(pdf, createDict({ Type: '/Outlines' }), buildOutline(pages, listPages(pdf)))
-    catalog?.set('Outlines', outline.ref)
-    catalog?.set('PageLabels', createDict({ Nums: buildPageLabels(pages) }))
-    getDict(pdf, catalog, 'StructTreeRoot')?.set('RoleMap', createDict({ Strong: '/Span', Em: '/Span' }))
-    describeLinks(pdf, pages)
+): Promise<Uint8Array> {
+  const pdf = await loadPdf(bytes)
+  const { catalog, context } = pdf
 
-    const info = getDict(pdf, pdf.trailer, 'Info')
-    if (author) info?.set('Author', encodeText(author))
-    if (subject) info?.set('Subject', encodeText(subject))
-  })
+  const outline = context.register(context.obj({ Type: 'Outlines' }))
+  const pageRefs = pdf.getPages().map(({ ref }) => ref)
+  writeOutline(pdf, outline, buildOutline(pages, pageRefs))
+  catalog.set(PDFName.of('Outlines'), outline)
+  catalog.set(PDFName.of('PageLabels'), context.obj({ Nums: buildPageLabels(pages) }))
+
+  const tags = catalog.lookupMaybe(PDFName.of('StructTreeRoot'), PDFDict)
+  tags?.set(PDFName.of('RoleMap'), context.obj({ Strong: 'Span', Em: 'Span' }))
+  describeLinks(pdf, pages)
+
+  if (author) pdf.setAuthor(author)
+  if (subject) pdf.setSubject(subject)
+  return saveGeneratedPdf(pdf)
 }

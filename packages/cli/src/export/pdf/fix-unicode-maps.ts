@@ -1,6 +1,7 @@
 /** Chromium derives a font's ToUnicode map from its glyphs, which is wrong where characters and glyphs aren't one to one. */
-import type { PdfDict, PdfFile } from './pdf-file.ts'
-import { decodeUtf16Hex, getDict } from './pdf-file.ts'
+import type { PDFDocument, PDFObject } from 'pdf-lib'
+import { Buffer } from 'node:buffer'
+import { decodePDFRawStream, PDFDict, PDFHexString, PDFName, PDFRawStream, PDFRef } from 'pdf-lib'
 
 interface FontUsage {
   /** The UTF-16 text of each glyph code that has an `ActualText`, both in hex. */
@@ -17,18 +18,24 @@ const RE_NOTDEF = /^0+$/
 
 const APOSTROPHE = '2019'
 
-/** Records how a page or a form uses its fonts. */
-function collectGlyphTexts(pdf: PdfFile, owner: string, usages: Map<PdfDict, FontUsage>): void {
-  const fonts = getDict(pdf, owner, 'Resources', 'Font')
+function readStream(stream: PDFObject | undefined): string {
+  return stream instanceof PDFRawStream ? Buffer.from(decodePDFRawStream(stream).decode()).toString('latin1') : ''
+}
+
+/** Records how an object uses its fonts, if it is a page or a form. */
+function collectGlyphTexts(object: PDFObject, usages: Map<PDFDict, FontUsage>): void {
+  const dict = object instanceof PDFRawStream ? object.dict : object
+  if (!(dict instanceof PDFDict)) return
+  const fonts = dict.lookupMaybe(PDFName.Resources, PDFDict)?.lookupMaybe(PDFName.Font, PDFDict)
   if (!fonts) return
 
-  const content = pdf.readStream(getDict(pdf, owner)?.get('Contents') ?? owner)
-  let font: PdfDict | undefined
+  const content = readStream(dict.lookup(PDFName.Contents) ?? object)
+  let font: PDFDict | undefined
   let spanText: string | undefined
 
   for (const [, fontName, actualText, code, endsSpan] of content.matchAll(RE_TEXT_OPERATOR)) {
     if (fontName) {
-      font = getDict(pdf, fonts, fontName)
+      font = fonts.lookupMaybe(PDFName.of(fontName), PDFDict)
       continue
     }
     if (font && code) {
@@ -41,7 +48,7 @@ function collectGlyphTexts(pdf: PdfFile, owner: string, usages: Map<PdfDict, Fon
 }
 
 function isRestored(text: string): boolean {
-  return text === APOSTROPHE || RE_CJK_CHARACTER.test(decodeUtf16Hex(text))
+  return text === APOSTROPHE || RE_CJK_CHARACTER.test(PDFHexString.of(`FEFF${text}`).decodeText())
 }
 
 /** Whether a glyph is also drawn for the character in the font's map, as for the letter ʼ in Ukrainian. */
@@ -54,17 +61,18 @@ function hasPlainUse(code: string, { plainRuns }: FontUsage): boolean {
  * Makes text searchable in viewers that ignore `ActualText`, such as pdf.js. They would read the apostrophe ’ as the
  * letter ʼ, 门 as the radical that shares its glyph, and the Japanese form of a character in a Chinese font as nothing.
  */
-export function fixUnicodeMaps(pdf: PdfFile): void {
-  const usages = new Map<PdfDict, FontUsage>()
-  for (const owner of pdf.findObjects('Resources')) collectGlyphTexts(pdf, owner, usages)
+export function fixUnicodeMaps({ context }: PDFDocument): void {
+  const usages = new Map<PDFDict, FontUsage>()
+  for (const [, object] of context.enumerateIndirectObjects()) collectGlyphTexts(object, usages)
 
   for (const [font, usage] of usages) {
-    const ref = font.get('ToUnicode')
+    const ref = font.get(PDFName.of('ToUnicode'))
     const texts = [...usage.texts].filter(([code, text]) => text !== APOSTROPHE || !hasPlainUse(code, usage))
-    if (typeof ref !== 'string' || texts.length === 0) continue
+    if (!(ref instanceof PDFRef) || texts.length === 0) continue
 
     // A later entry overrides an earlier one.
     const entries = texts.map(([code, text]) => `1 beginbfchar\n<${code}> <${text}>\nendbfchar\n`)
-    pdf.writeStream(ref, pdf.readStream(ref).replace('endcmap', `${entries.join('')}endcmap`))
+    const map = readStream(context.lookup(ref)).replace('endcmap', `${entries.join('')}endcmap`)
+    context.assign(ref, context.flateStream(map))
   }
 }

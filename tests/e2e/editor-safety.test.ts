@@ -108,16 +108,11 @@ it('shows an incremental list whole in its thumbnail', async () => {
   await expect.poll(() => page.locator('.thumb li.waiting').count()).toBe(0)
 })
 
-it('keeps the accents of a Windows-1252 file across saves', async () => {
-  await writeLesson(Buffer.from('# Le\xE7on\n\n## L\x92\xE9t\xE9\n\nLes \xE9l\xE8ves', 'latin1'))
+it("asks to save a Windows-1252 file as UTF-8, and doesn't open it", async () => {
+  await writeLesson(Buffer.from('# Lesson\n\n## L\x92\xE9t\xE9\n', 'latin1'))
   await getButton('Choose a file').click()
-  await expect.poll(() => page.getByRole('status').textContent()).toContain('Windows-1252')
-  for (const letter of ['a', 'b']) {
-    await append(letter)
-    await getButton('Save').click()
-    await getButton('Saved').waitFor()
-  }
-  expect(await readLesson()).toBe('# Leçon\n\n## L’été\n\nLes élèvesab')
+  await expect.poll(() => page.getByRole('alert').textContent()).toMatch(/line 3.*UTF-8/)
+  expect(await getButton('Save').count()).toBe(0)
 })
 
 it('offers a download instead of overwriting a file that changed on disk', async () => {

@@ -1,7 +1,8 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { resolveProjectPath } from '#base/paths'
 import content from '#extension/content'
+import { readUtf8File } from '#base/text'
 
 /** The folder of the diagrams that a deck config can name. */
 export const DIAGRAM_FOLDER: string = resolveProjectPath(content.diagrams ?? 'diagrams')
@@ -30,7 +31,7 @@ export function readNamedSources(language: string): NamedSource[] {
     for (const file of listDiagramFiles()) {
       const name = basename(file, `.${code}.mmd`)
       if (name !== file && !sources.has(name))
-        sources.set(name, readFileSync(join(DIAGRAM_FOLDER, file), 'utf8').replaceAll('\r\n', '\n'))
+        sources.set(name, readUtf8File(join(DIAGRAM_FOLDER, file)).replaceAll('\r\n', '\n'))
     }
   }
   return [...sources].map(([name, source]) => ({ name, source }))

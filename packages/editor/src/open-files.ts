@@ -1,5 +1,4 @@
 /** The one entry point for files that are dropped, chosen, pasted or served. */
-import type { DecodedText } from '#compiler/utils'
 import type { SaveTarget } from './article-state.ts'
 import type { InputFile } from './worker/types.ts'
 import { ArticleError, decodeText } from '#compiler/utils'
@@ -53,7 +52,7 @@ function findArticle(files: InputFile[], target: SaveTarget | undefined): InputF
 }
 
 /** @throws {Error} with a message for the user */
-function decodeFile(file: InputFile): DecodedText {
+function decodeFile(file: InputFile): string {
   const name = getFileName(file)
   try {
     return decodeText(file.bytes, name)
@@ -93,9 +92,8 @@ async function loadFiles(input: InputFile[], target: SaveTarget | undefined): Pr
   // Nothing is awaited from here on, so no edit can slip in after the confirmation.
   if (source) {
     const name = getFileName(source)
-    const { text, encoding } = decodeFile(source)
+    const text = decodeFile(source)
     if (!confirmDiscard(name)) return false
-    if (encoding === 'windows-1252') notices.push(translate('windows-1252', { name }))
     setArticle({ name, text })
     saveTarget.value = source.path === target?.name ? target : undefined
     const others = files.filter(file => file !== source)

@@ -2,7 +2,7 @@
 import type { InputFile, WorkerMethods } from '../../../packages/editor/src/worker/types.ts'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { strFromU8, unzipSync } from 'fflate'
+import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { FIXTURES, readText } from '../../talk/create-clone.ts'
 
@@ -106,4 +106,18 @@ it("opens a ZIP in which 9b7368f's Hide button wrote `this, hide`, with an error
   expect(problem?.message).toContain('hide start')
   expect(text.split('\n')[problem!.line! - 1]).toBe('<!-- slide: this, hide -->')
   expect(editor.deck.value).toBeUndefined()
+})
+
+it('opens a ZIP that includes a Windows-1252 file, names that file and keeps its bytes', async () => {
+  const code = strToU8('print("été")', true)
+  const text = '# Pond\n\n## Frogs\n\nFrogs lay their eggs.\n\n<<< ./frog.py\n'
+  const editor = await loadEditor()
+
+  await editor.openFiles([{ path: 'pond.zip', bytes: zipSync({ 'pond.md': strToU8(text), 'frog.py': code }) }])
+  await editor.recompile()
+
+  expect(editor.sourceArchive.value?.files).toEqual([{ path: 'frog.py', bytes: code }])
+  expect(editor.deck.value?.text).toContain('Frogs lay their eggs.')
+  expect(editor.deck.value?.text).not.toContain('\uFFFD')
+  expect(JSON.stringify(editor.deck.value?.warnings)).toMatch(/frog\.py.*as UTF-8/)
 })

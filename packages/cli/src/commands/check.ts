@@ -1,7 +1,6 @@
 import type { CompiledCourse } from '../course/compile-course.ts'
 import type { ArticleOptions, CompiledDeck } from '../deck/types.ts'
 import type { Problem } from '../log/format-problems.ts'
-import { readFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
@@ -27,6 +26,7 @@ import { compareLocations, formatProblem } from '../log/format-problems.ts'
 import { formatCount, logSummary } from '../log/log.ts'
 import { escalateProblems, FALSE_ALARM_HINT } from '../log/publication-gate.ts'
 import { isFolder } from '../safe-write/real-path.ts'
+import { readUtf8File } from '#base/text'
 
 interface CheckOptions {
   lang?: string
@@ -53,7 +53,7 @@ function findPageDataErrors(): unknown[] {
   const errors: unknown[] = []
   for (const path of (content.pageData ?? []).map(file => resolveProjectPath(file))) {
     try {
-      parseYamlMapping(path, readFileSync(path, 'utf8'))
+      parseYamlMapping(path, readUtf8File(path))
     } catch (error) {
       errors.push(error)
     }

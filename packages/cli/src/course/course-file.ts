@@ -6,9 +6,10 @@ import type { LessonName } from './lesson-name.ts'
 import { readFile } from 'node:fs/promises'
 import { resolve } from 'node:path'
 import { rethrowUnlessSystemError } from '#base/errors'
+import { isEncodingError } from '#base/text'
 import { ArticleError, listNamedFiles, splitFrontMatter } from '#compiler'
 import { readOutline } from '#compiler/outline'
-import { decodeIncludedText } from '#compiler/utils'
+import { decodeForSearch, ENCODING_PROBLEM } from '#compiler/utils'
 import { isArticle, isImported, isOutline } from '#formats/files'
 import { resolveCitedArticle } from '../deck/cited-article.ts'
 import { readSource } from '../deck/read-source.ts'
@@ -17,7 +18,7 @@ import { hasLessonName, parseLessonName } from './lesson-name.ts'
 
 /** A document in a course's folder, which may or may not be published. */
 export interface CourseFile extends LessonName, Pick<ArticleSource, 'article' | 'path'> {
-  /** As Markdown. Missing if it can't be read. */
+  /** As Markdown, to inspect but not to publish. Missing if it can't be read. */
   text?: string
   meta?: ArticleMeta
   draft?: DraftMarker
@@ -36,7 +37,7 @@ export async function ignoreInvalid<T>(read: () => T | Promise<T>): Promise<T | 
   try {
     return await read()
   } catch (error) {
-    if (!(error instanceof ArticleError)) throw error
+    if (!(error instanceof ArticleError) && !isEncodingError(error)) throw error
     return undefined
   }
 }
@@ -46,6 +47,20 @@ const normalizeText = (text: string) => text.replace(/^\uFEFF+/, '').replace(/\r
 /** Reads a document as Markdown. */
 export async function readText(article: string): Promise<string> {
   return normalizeText((await readSource(resolve(article), article)).source)
+}
+
+/** What a file holds back must stay unpublished even if the file has invalid bytes. */
+export async function readForSearch(path: string): Promise<string> {
+  const bytes = await readFile(path).catch(rethrowUnlessSystemError)
+  return bytes ? decodeForSearch(bytes) : ''
+}
+
+/** A draft with invalid bytes is still a draft. A published file is read again, which reports them. */
+function readTextToInspect(article: string): Promise<string> {
+  return readText(article).catch(async (error: Error) => {
+    if (error.message !== ENCODING_PROBLEM || !isArticle(article)) throw error
+    return normalizeText(await readForSearch(article))
+  })
 }
 
 /** Whether a file's name allows it to be published. */
@@ -68,8 +83,7 @@ export function createNotice(file: string, message: string, code: DiagnosticCode
 /** Importing drops a notebook's hidden cells, and the includes of LaTeX and reStructuredText. */
 async function listUnconvertedFiles(path: string): Promise<NamedFile[]> {
   if (!/\.(?:ipynb|tex|rst)$/i.test(path)) return []
-  const bytes = await readFile(path).catch(rethrowUnlessSystemError)
-  const text = (bytes && decodeIncludedText(bytes)) ?? ''
+  const text = await readForSearch(path)
   const source = /\.ipynb$/i.test(path) ? text.replaceAll(/\\(["/])|\\n/g, (_, char = '\n') => char) : text
   return listNamedFiles(source).map(({ address }) => ({ address, line: 0 }))
 }
@@ -87,7 +101,7 @@ export async function readCourseFile(
   const path = resolve(article)
   const file: CourseFile = { ...parseLessonName(article), article, path, namedFiles: await listUnconvertedFiles(path) }
   if (isSibling && !isArticle(article) && !/\.ipynb$/i.test(article)) return file
-  const text = await ignoreInvalid(() => readText(article))
+  const text = await ignoreInvalid(() => readTextToInspect(article))
   if (text === undefined) return file
   file.text = text
   file.namedFiles.unshift(...listNamedFiles(text))

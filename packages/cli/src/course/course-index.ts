@@ -8,7 +8,7 @@ import { normalizeRemoteUrl } from '#compiler/utils'
 import { toProblems } from '../deck/deck-problems.ts'
 import { createFontLookup } from '../deck/font-lookup.ts'
 import { createImageLookup } from '../deck/image-lookup.ts'
-import { readSource } from '../deck/read-source.ts'
+import { readText } from './course-file.ts'
 import { writeDecks } from '../deck/write-decks.ts'
 import { compileWithDownloads } from '../remote-images/compile-with-downloads.ts'
 
@@ -29,7 +29,7 @@ const RE_TITLE = /^\s*# .+/
  */
 export async function compileIndex(file: CourseFile, outDir?: string, downloadImages = false): Promise<CompiledIndex> {
   const { article, path } = file
-  const text = file.text ?? (await readSource(path, article)).source
+  const text = await readText(article)
   const { meta, body, bodyLine } = splitFrontMatter(text, article)
   const entry = join(outDir ?? dirname(path), 'index.md')
   const fonts = createFontLookup(path, entry)

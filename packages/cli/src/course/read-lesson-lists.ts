@@ -1,9 +1,8 @@
 import type { Problem } from '../log/format-problems.ts'
 import type { ListEntry } from './parse-lesson-list.ts'
-import { existsSync } from 'node:fs'
 import { basename, dirname, join, relative, resolve, sep } from 'node:path'
 import { ArticleError, splitFrontMatter } from '#compiler'
-import { ignoreInvalid, readText } from './course-file.ts'
+import { ignoreInvalid, readForSearch, readText } from './course-file.ts'
 import { isIndex, parseLessonName } from './lesson-name.ts'
 import { listDocuments, listFolders } from './list-documents.ts'
 import { parseLessonList } from './parse-lesson-list.ts'
@@ -47,9 +46,9 @@ async function readList(index: string): Promise<LessonList | undefined> {
 async function findParentList(folder: string): Promise<LessonList | undefined> {
   for (let child = folder; dirname(resolve(child)) !== resolve(child); child = join(child, '..')) {
     const index = join(child, '../index.md')
-    const text = existsSync(index) ? await ignoreInvalid(() => readText(index)) : undefined
+    const text = await readForSearch(index)
     const prefix = `${relative(dirname(index), folder).replaceAll(sep, '/')}/`.normalize('NFC')
-    if (!text?.normalize('NFC').includes(prefix)) continue
+    if (!text.normalize('NFC').includes(prefix)) continue
 
     const list = await readList(index)
     if (list?.entries.some(({ name }) => join(name).normalize('NFC').startsWith(join(prefix)))) return list

@@ -1,6 +1,6 @@
 import type { Damage } from './merge/find-damage.ts'
 import type { ArticleSource, Project } from './project-config.ts'
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { relative } from 'node:path'
 import process from 'node:process'
 import { projectRoot, resolveProjectPath } from '#base/paths'
@@ -8,6 +8,7 @@ import { isEditedDeck } from './deck-checksum.ts'
 import { findChecksumDamage } from './merge/find-damage.ts'
 import { readMergeBase } from './merge/merge-base.ts'
 import { selectDecks } from './project-config.ts'
+import { readUtf8File } from '#base/text'
 
 /** A deck of the built-in project, such as slides.md. */
 export interface CommittedDeck {
@@ -30,7 +31,7 @@ export function findCommittedDeck({ path: article, config }: ArticleSource): Com
   if (!config || resolveProjectPath(config.article) !== article) return undefined
 
   const path = resolveProjectPath(config.output)
-  const text = existsSync(path) ? readFileSync(path, 'utf8') : ''
+  const text = existsSync(path) ? readUtf8File(path) : ''
   return {
     path,
     file: relative(projectRoot, path),

@@ -7,10 +7,12 @@ import { readFileSync, realpathSync } from 'node:fs'
 import { basename, dirname, extname, join, relative, sep } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { hashContent } from '#base/cache'
+import { UserError } from '#base/errors'
+import { decodeFile, readUtf8File } from '#base/text'
 import { ArticleError, decodeArticle } from '#compiler'
 import { PASSAGE_RULE } from '#compiler/notes'
 import { RE_CROP } from '#compiler/photos'
-import { decodeIncludedText, decodeUrl } from '#compiler/utils'
+import { decodeForSearch, decodeUrl, formatDiagnostic } from '#compiler/utils'
 import { readLatin1, stripDataUrl, stripMediaMetadata } from '#formats/images'
 import { BASE_PREFIX } from './base-article.ts'
 import { createImportStub } from './create-stubs.ts'
@@ -34,7 +36,7 @@ export interface CustomSlides {
   sources: Map<string, string>
   /** Absolute paths of the folders that `slidevRoot: true` turns on. */
   roots: Set<string>
-  /** Warnings about the encoding and metadata of the files. */
+  /** Warnings about the metadata of the files. */
   warnings: Set<string>
 }
 
@@ -42,6 +44,8 @@ const HIDDEN_SLIDE = '---\nhide: true\n---\n'
 
 const RE_IMAGE = /\.(?:png|jpe?g|gif|svg|webp|avif)$/i
 const RE_MODULE = /\.(?:vue|m?[jt]s|json)$/
+/** Vite decodes these itself, and publishes other imports byte for byte. */
+const RE_TEXT_IMPORT = /\.(?:vue|m?[jt]s|json|css)$|\?raw$/
 /** Captures the path and the fragment. */
 const RE_MEDIA =
   /^(.*?\.(?:png|jpe?g|gif|svg|webp|avif|mp4|m4v|mov|webm|ogv|mp3|m4a|ogg|wav|pdf|vtt))(?:\?[^#]*)?(#.*)?$/i
@@ -91,21 +95,22 @@ export function createSlideLookup(article: string, deck: string, baseArticle?: s
     files.set(join(dirname(deck), folder, name), bytes)
     return name
   }
-  const addFile = (path: string, folder = 'own', isCode = false): string => {
-    const bytes = isCode ? readFileSync(path) : stripMediaMetadata(readFileSync(path))
+  const addFile = (path: string, folder = 'own'): string => {
+    const bytes = stripMediaMetadata(readFileSync(path))
     if (namesPdfAuthor(bytes))
       warnings.add(
         `${relative('.', path)}: this PDF is published with its author's name. Clear its document properties`,
       )
-    if (isCode && !path.endsWith('.md'))
-      snippets.set(path, {
-        file: relative('.', path),
-        path: site.toRelativePath(path),
-        text: decodeIncludedText(bytes),
-        kind: 'code snippet',
-      })
     dependencies.add(path)
     return addBytes(bytes, extname(path).toLowerCase(), folder)
+  }
+  /** The copy is UTF-8, as Slidev expects. */
+  const addSnippet = (path: string): string => {
+    const text = decodeFile(readFileSync(path), path)
+    if (!path.endsWith('.md'))
+      snippets.set(path, { file: relative('.', path), path: site.toRelativePath(path), text, kind: 'code snippet' })
+    dependencies.add(path)
+    return addBytes(Buffer.from(text), extname(path).toLowerCase(), 'own')
   }
   /** Returns undefined if the crop can't be applied. */
   const addCrop = (url: string, image: string | undefined, slideFile: string, folder: string): string | undefined => {
@@ -178,13 +183,13 @@ export function createSlideLookup(article: string, deck: string, baseArticle?: s
         if (module && RE_IMAGE.test(module)) return `${script}${ownPrefix}${addFile(found)}`
         // Vite publishes an imported file too.
         if (module) {
-          const file = relative('.', found)
-          snippets.set(found, { file, text: decodeIncludedText(readFileSync(found)), kind: 'code snippet' })
+          const text = RE_TEXT_IMPORT.test(module) ? readUtf8File(found) : decodeForSearch(readFileSync(found))
+          snippets.set(found, { file: relative('.', found), text, kind: 'code snippet' })
           dependencies.add(found)
         }
         if (module && RE_MODULE.test(module)) return `${script}${ownPrefix}${addImportStub(found)}`
         if (module) return `${script}${relative(join(dirname(deck), ...segments), found).replaceAll(sep, '/')}`
-        return `${code}${ownPrefix}${addFile(found, 'own', true)}`
+        return `${code}${ownPrefix}${addSnippet(found)}`
       },
     )
     const name = toSafeFileName(basename(path))
@@ -193,18 +198,17 @@ export function createSlideLookup(article: string, deck: string, baseArticle?: s
   }
 
   const load: CustomSlides['load'] = async (urls, hooks) => {
+    if (!hooks) return
     const paths = urls.filter(url => url.endsWith('.slide.md')).flatMap(url => findSlideFile(url) ?? [])
 
     for (const path of new Set(paths)) {
-      const written = readSlideFile(path, warnings)
-      if (!hooks || typeof written !== 'string') continue
-
+      const written = readSlideFile(path)
       const slideFiles = createSiteResolver(path)
       const embedded = await hooks.embedFiles(written, createTextLookup(path, slideFiles))
       loaded.set(path, { written, embedded })
       slideFiles.requestedPaths.forEach(file => dependencies.add(file))
     }
-    stripProps = hooks?.stripProps
+    stripProps = hooks.stripProps
   }
 
   const find: SlideLookup = url => {
@@ -212,8 +216,7 @@ export function createSlideLookup(article: string, deck: string, baseArticle?: s
     const path = findSlideFile(url)
     if (!path) return { problem: 'not found. Put the file next to the article, or fix the path' }
     dependencies.add(path)
-    const written = loaded.get(path)?.written ?? readSlideFile(path, warnings)
-    if (typeof written !== 'string') return written
+    const written = loaded.get(path)?.written ?? readSlideFile(path)
     const text = toPublished(path, written)
     const slides = parseSync(text, path).slides
     if (slides.some(({ frontmatter }) => frontmatter.src))
@@ -299,12 +302,11 @@ function isHidden({ frontmatter }: SourceSlideInfo): boolean {
   return Boolean(frontmatter.hide || frontmatter.disabled)
 }
 
-function readSlideFile(path: string, warnings: Set<string>): string | { problem: string } {
+function readSlideFile(path: string): string {
   try {
-    const text = decodeArticle(readFileSync(path), relative('.', path), warning => warnings.add(warning))
-    return text.replaceAll(/\r\n?/g, '\n')
+    return decodeArticle(readFileSync(path), relative('.', path)).replaceAll(/\r\n?/g, '\n')
   } catch (error) {
-    if (!(error instanceof ArticleError)) throw error
-    return { problem: `can't be read (line ${error.line}): ${error.message}` }
+    // Callers would take the line of an `ArticleError` for their article's.
+    throw error instanceof ArticleError ? new UserError(formatDiagnostic(error)) : error
   }
 }

@@ -6,10 +6,11 @@ import { readFileSync, statSync } from 'node:fs'
 import { dirname, extname, join, relative, sep } from 'node:path'
 import { hashContent } from '#base/cache'
 import { rethrowUnlessSystemError } from '#base/errors'
+import { decodeFile } from '#base/text'
 import { attachDrawingLeaks } from '#compiler'
 import { RE_CROP } from '#compiler/photos'
 import {
-  decodeIncludedText,
+  decodeForSearch,
   decodePath,
   getPlayerSize,
   getSvgSize,
@@ -90,7 +91,7 @@ export function createImageLookup(
       size = isMediaFile(extension)
         ? getPlayerSize(extension)
         : extension === '.svg'
-          ? (getSvgSize(new TextDecoder().decode(bytes)) ?? readDisplaySize(bytes))
+          ? (getSvgSize(decodeForSearch(bytes)) ?? readDisplaySize(bytes))
           : readDisplaySize(bytes)
     } catch {
       if (isMediaFile(extension)) return { problem: 'is not a valid video. Export it again as MP4' }
@@ -132,7 +133,7 @@ export function createImageLookup(
       const bytes = readFileSync(path)
       if (extension === '.pdf') return addPdfFigure(bytes, toSlug(path, extension))
 
-      const drawing = isDrawingFile(requestedPath) && addDrawingFile(decodeIncludedText(bytes), relative('.', path))
+      const drawing = isDrawingFile(requestedPath) && addDrawingFile(decodeFile(bytes, path), relative('.', path))
       if (drawing) return drawing
 
       const { problem, warning } = extension === '.mov' ? checkQuickTime(bytes) : {}

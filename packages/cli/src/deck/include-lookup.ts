@@ -1,8 +1,8 @@
 import type { TextLookup } from '#compiler'
 import { readFileSync } from 'node:fs'
 import { rethrowUnlessSystemError } from '#base/errors'
+import { decodeFile } from '#base/text'
 import { isSecretFile, MAX_ARTICLE_BYTES } from '#compiler/inputs'
-import { decodeIncludedText } from '#compiler/utils'
 import { createSiteResolver } from './resolve-site-generator-paths.ts'
 
 /** Returns the real path of a file that an article or outline may read, or undefined. */
@@ -21,7 +21,7 @@ function readIncludedFile(path: string | undefined, maxBytes = MAX_ARTICLE_BYTES
     if (bytes.length > maxBytes)
       return { cause: `It is larger than ${maxBytes / 1e6} MB. Keep only the part that you show` }
 
-    const text = decodeIncludedText(bytes)
+    const text = decodeFile(bytes, path)
     return text.includes('\0') ? { cause: 'It is binary, or in an unsupported encoding. Save it as UTF-8' } : text
   } catch (error) {
     rethrowUnlessSystemError(error)
@@ -34,6 +34,7 @@ function readIncludedFile(path: string | undefined, maxBytes = MAX_ARTICLE_BYTES
  * article can't expose other files.
  * @param article path of the article
  * @param site records the requested paths, for watching
+ * @returns a lookup that throws a `UserError` for a file with invalid bytes
  */
 export function createTextLookup(article: string, site = createSiteResolver(article)): TextLookup {
   const findText: TextLookup = (url, options) => {

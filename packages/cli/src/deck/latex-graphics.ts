@@ -1,7 +1,7 @@
 import type { SiteFiles } from './resolve-site-generator-paths.ts'
 import { existsSync, readFileSync } from 'node:fs'
 import { extname, posix } from 'node:path'
-import { decodeIncludedText } from '#compiler/utils'
+import { decodeFile } from '#base/text'
 import { expandLatexIncludes } from './latex-includes.ts'
 
 /** In pdfLaTeX's order. */
@@ -11,10 +11,8 @@ const RE_GRAPHICS_PATH = /\\graphicspath\s*\{((?:\s*\{[^{}]*\})*)/g
 const RE_GROUP = /\{([^{}]*)\}/g
 
 function readGraphicsFolders(article: string, site: SiteFiles): string[] {
-  const source = expandLatexIncludes(decodeIncludedText(readFileSync(article)), article, site).source.replace(
-    RE_COMMENT,
-    '',
-  )
+  const text = decodeFile(readFileSync(article), article)
+  const source = expandLatexIncludes(text, article, site).source.replace(RE_COMMENT, '')
   const groups = [...source.matchAll(RE_GRAPHICS_PATH)].at(-1)?.[1] ?? ''
   return Array.from(groups.matchAll(RE_GROUP), ([, folder = '']) => folder)
 }

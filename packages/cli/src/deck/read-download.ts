@@ -2,7 +2,7 @@ import { readFileSync, statSync } from 'node:fs'
 import { basename } from 'node:path'
 import { rethrowUnlessSystemError } from '#base/errors'
 import { ArticleError, hasPrivateText, MAX_ARTICLE_BYTES, splitFrontMatter } from '#compiler'
-import { decodeIncludedText } from '#compiler/utils'
+import { decodeForSearch } from '#compiler/utils'
 import { isArticle, isImported } from '#formats/files'
 import { stripMediaMetadata } from '#formats/images'
 import { isPrivateCell, parseNotebook } from '#formats/notebook'
@@ -25,6 +25,9 @@ const RE_LINE_ENDING = /\r\n?/g
 const PRIVATE_PROBLEM = 'it has comments, notes or hidden content. List a copy without them'
 
 function checkMarkdown(text: string, path: string): string | undefined {
+  // A marker with an accent would be missed.
+  if (text.includes('\uFFFD')) return 'it has unreadable characters. Remove them, or save it as UTF-8'
+
   try {
     if (findDraftMarker(text, splitFrontMatter(text, path))) return 'it is a draft. Finish it first'
     return hasPrivateText(text, path) ? PRIVATE_PROBLEM : undefined
@@ -87,7 +90,7 @@ export function readDownload(
     return { problem: "it is damaged, so its metadata can't be removed. Save it again" }
   }
 
-  const text = decodeIncludedText(bytes).replace(RE_LINE_ENDING, '\n')
+  const text = decodeForSearch(bytes).replace(RE_LINE_ENDING, '\n')
   const problem = names.map(name => checkContent(text, name)).find(Boolean)
   return problem ? { problem } : { bytes, text }
 }

@@ -8,7 +8,7 @@ import { isImported } from '#formats/files'
 export interface ArticleSource {
   /** The article as Markdown. */
   source: string
-  /** Warnings about its encoding or its import. */
+  /** Warnings about its import. */
   sourceWarnings: string[]
   /** The images inside an imported document, by name. */
   embedded?: Map<string, Uint8Array>
@@ -44,13 +44,12 @@ export async function readSource(path: string, file: string): Promise<ArticleSou
     throw new ArticleError(file, 1, `${extension} files can't be imported: ${fix}${hint}`)
   }
 
-  const sourceWarnings: string[] = []
-  const source = decodeArticle(bytes, file, warning => sourceWarnings.push(warning))
-  if (!source.includes(`{#${migrations.splitSlide?.id}}`)) return { source, sourceWarnings }
+  const source = decodeArticle(bytes, file)
+  if (!source.includes(`{#${migrations.splitSlide?.id}}`)) return { source, sourceWarnings: [] }
 
   // Imported on demand, because it loads the Markdown parser.
   const { hideSplitSection } = await import('../migrations/hide-split-slide.ts')
-  return { source: hideSplitSection(source, path, file), sourceWarnings }
+  return { source: hideSplitSection(source, path, file), sourceWarnings: [] }
 }
 
 /** An imported document doesn't have the lines of its Markdown, so its warnings name the nearest heading. */

@@ -2,7 +2,7 @@ import type { CropJob } from '#formats/images'
 import { Buffer } from 'node:buffer'
 import { createRequire } from 'node:module'
 import { imageSize } from 'image-size'
-import { getSvgSize } from '#compiler/utils'
+import { decodeForSearch, getSvgSize } from '#compiler/utils'
 import { drawCrop, JPEG_QUALITY } from '#formats/images'
 
 /** Decoding takes four bytes per pixel. */
@@ -17,7 +17,7 @@ const RE_MARKUP = /^\s*</
  */
 export function cropImage(bytes: Uint8Array, crop: CropJob['crop'], type: CropJob['type']): Uint8Array {
   const { createCanvas, Image }: typeof import('@napi-rs/canvas') = createRequire(import.meta.url)('@napi-rs/canvas')
-  const text = new TextDecoder().decode(bytes)
+  const text = decodeForSearch(bytes)
   const svgSize = RE_MARKUP.test(text) ? getSvgSize(text) : undefined
   const size = svgSize ?? imageSize(bytes)
   if (size.width * size.height > MAX_PIXELS) throw new Error('the image is too large')

@@ -1,5 +1,6 @@
 import type { ArticleSource } from '../deck/read-source.ts'
 import { basename } from 'node:path'
+import { isEncodingError } from '#base/text'
 import { getMessages } from '#client/messages'
 import { ArticleError, decodeArticle } from '#compiler'
 import { formatImportWarning, SizeLimitError, unpack } from '#formats/documents'
@@ -13,7 +14,7 @@ async function convert(path: string, bytes: Uint8Array, location: string) {
       ? await convertWithPandoc({ path, bytes }, location)
       : { ...(await unpack({ path, bytes }, { cropImage })), messages: [] }
   } catch (error) {
-    if (error instanceof ArticleError) throw error
+    if (error instanceof ArticleError || isEncodingError(error)) throw error
     const [reason] = (error as Error).message.split('\n')
     const problem =
       error instanceof SizeLimitError

@@ -108,7 +108,7 @@ function explainInclude(message: string, refusals?: ReadonlyMap<string, string>)
 export async function convertWithPandoc({ path, bytes }: ImportedFile, location = path): Promise<PandocResult> {
   const format = extname(path).slice(1).toLowerCase()
   if (format === 'rst' || format === 'tex') {
-    const { text, encoding } = decodeText(bytes, path)
+    const text = decodeText(bytes, path)
     const removed = new Set<ImportWarningType>()
     const latex = format === 'tex' ? expandLatexIncludes(text, location) : undefined
     const source = latex ? prepareLatex(latex.source, removed) : text
@@ -116,12 +116,11 @@ export async function convertWithPandoc({ path, bytes }: ImportedFile, location 
       latex && isBeamer(latex.source)
         ? await convertBeamer(path, source)
         : await runSandboxed(path, strToU8(source), [`--from=${latex ? 'latex' : 'rst'}`, ...MARKDOWN_OPTIONS])
-    const guess = encoding === 'windows-1252' ? ['the file was read as Windows-1252: check its accents'] : []
     const markdown = adaptPandocMarkdown(strFromU8(output))
     return {
       files: [{ path, bytes: strToU8(format === 'tex' ? convertEmbeddedPdfs(markdown) : markdown) }],
       warnings: Array.from(removed, type => ({ type, locations: [] })),
-      messages: [...guess, ...readMessages(log).map(message => explainInclude(message, latex?.refusals))],
+      messages: readMessages(log).map(message => explainInclude(message, latex?.refusals)),
     }
   }
   // These formats are styled by hand like Word documents, so they go through the same import.

@@ -32,7 +32,7 @@ export async function compileDraft(
   allowlist?: Allowlist,
 ): Promise<CompiledDraft> {
   // This is how later commands read the file.
-  const text = decodeArticle(Buffer.from(written), output, () => {})
+  const text = decodeArticle(Buffer.from(written), output)
   const outline = readOutline(text, output)!
   const sources = {
     article: output,

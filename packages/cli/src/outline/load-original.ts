@@ -4,6 +4,7 @@ import type { ArticleSource } from '../deck/project-config.ts'
 import type { Problem } from '../log/format-problems.ts'
 import type { OutlineTarget } from './outline-target.ts'
 import { readFileSync } from 'node:fs'
+import { decodeFile } from '#base/text'
 import { decodeArticle } from '#compiler/inputs'
 import {
   createAllowlist,
@@ -15,10 +16,8 @@ import {
   readOutline,
 } from '#compiler/outline'
 import { createPhotoLookup } from '#compiler/photos'
-import { decodeIncludedText } from '#compiler/utils'
 import { printPublicDrawing } from '#diagrams/drawings'
 import { readBytes } from '../deck/read-source.ts'
-import { logWarning } from '../log/log.ts'
 import { createRefusalFinder } from './answer-lookups.ts'
 import { compileDraft } from './compile-draft.ts'
 
@@ -39,7 +38,7 @@ export async function readOutlineFile({ article: file, path }: ArticleSource): P
   if (!hasOutlineName(file)) return undefined
 
   const bytes = await readBytes(path, file)
-  const text = decodeArticle(bytes, file, logWarning)
+  const text = decodeArticle(bytes, file)
   const outline = readOutline(text, file)
   return outline && { file, bytes, text, outline }
 }
@@ -61,7 +60,7 @@ export async function loadOriginal(
 
     const found = findImage(url)
     const path = 'url' in found ? found.drawing?.file : undefined
-    return path ? printPublicDrawing(decodeIncludedText(readFileSync(path)), findPhoto) : undefined
+    return path ? printPublicDrawing(decodeFile(readFileSync(path), path), findPhoto) : undefined
   }
 
   const withAnyLink = { ...createAllowlist(article.cited), hasLink: () => true }

@@ -85,7 +85,7 @@ export function saveDotfile(
   }
 }
 
-/** Keeps the encoding that a byte order mark declares. Anything else is saved as UTF-8. */
+/** Keeps the encoding that a byte order mark declares. */
 function encodeLike(text: string, original: Uint8Array): Buffer {
   const marked = `\uFEFF${text}`
   const candidates = [Buffer.from(marked), Buffer.from(marked, 'utf16le'), Buffer.from(marked, 'utf16le').swap16()]

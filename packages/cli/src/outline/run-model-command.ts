@@ -116,7 +116,15 @@ async function runInFolder(
   let stdout = ''
   let stderr = ''
   child.stderr.setEncoding('utf8').on('data', (chunk: string) => (stderr = (stderr + chunk).slice(-MAX_STDERR_LENGTH)))
-  child.stdout.setEncoding('utf8').on('data', (chunk: string) => {
+  const decoder = new TextDecoder('utf-8', { fatal: true })
+  child.stdout.on('data', (bytes: Uint8Array) => {
+    let chunk: string
+    try {
+      chunk = decoder.decode(bytes, { stream: true })
+    } catch {
+      return stop.abort("printed text that isn't UTF-8. Make it print UTF-8")
+    }
+
     if (stdout.length + chunk.length <= MAX_ARTICLE_BYTES) stdout += chunk
     else stop.abort('printed more than 1 MB, which is too long for an outline')
 

@@ -1,9 +1,9 @@
 import type { AliasGroup } from '#client/site'
 import type { ReadingView } from '#compiler'
-import { readFile } from 'node:fs/promises'
 import { resolveProjectPath } from '#base/paths'
 import { parseYamlMapping } from '#base/yaml'
 import content from '#extension/content'
+import { readUtf8File } from '#base/text'
 
 export type GlossaryEntry = readonly [term: string, meaning: string, aliasGroup?: AliasGroup]
 
@@ -33,7 +33,7 @@ export async function buildGlossary({ passages }: ReadingView, language: string)
   if (!content.glossary) return []
 
   const path = resolveProjectPath(content.glossary)
-  const glossaries = parseYamlMapping<GlossaryFile>(path, await readFile(path, 'utf8'))
+  const glossaries = parseYamlMapping<GlossaryFile>(path, readUtf8File(path))
   const terms = glossaries[language] ?? glossaries.en ?? {}
   const text = passages
     .map(({ leadHtml, bodyHtml }) => `${leadHtml} ${bodyHtml}`)

@@ -2,7 +2,6 @@
 import type { SlidevData, SourceSlideInfo } from '@slidev/types'
 import type { DeckConfig, DeckEntry } from '#compiler/config'
 import type { SlideTiming } from '#compiler/timing'
-import { readFile } from 'node:fs/promises'
 import { basename, dirname, resolve } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { load } from '@slidev/parser/fs'
@@ -15,6 +14,7 @@ import { createFenceContext, restoreFences } from './fences/restore-fences.ts'
 import { followEditedHeadings } from './follow-edited-headings.ts'
 import { followRemovedSlides } from './follow-removed-slides.ts'
 import { parseDeck } from './parse-deck.ts'
+import { readUtf8File } from '#base/text'
 
 /** The headmatter of a deck that takes its theme tokens and redirects from the config. */
 export const CONFIG_REFERENCE = { config: 'deck.config.ts' }
@@ -122,7 +122,7 @@ export async function restoreDeck(text: string, path: string): Promise<string> {
 }
 
 async function readRestored(path: string): Promise<string> {
-  return restoreDeck(await readFile(path, 'utf8'), path)
+  return restoreDeck(readUtf8File(path), path)
 }
 
 /** Reads the slides in a deck's file, as Slidev sees them. */

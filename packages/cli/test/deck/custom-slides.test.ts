@@ -87,14 +87,8 @@ it.each(['utf8', 'utf16le'] as const)('decodes %s with a byte order mark', encod
   expect(copySlide(Buffer.from(`\uFEFF${ACCENTED}`, encoding))).toMatchObject({ text: ACCENTED, warnings: [] })
 })
 
-it('decodes Windows-1252 with a warning, and rejects other encodings', () => {
-  expect(copySlide(Buffer.from(ACCENTED, 'latin1'))).toMatchObject({
-    text: ACCENTED,
-    warnings: [expect.stringMatching(/a\.slide\.md:1: .*Windows-1252/)],
-  })
-  expect(copySlide(Buffer.from('# A\n\n\xCF\xF0\xE8\xE2\xE5\xF2\n', 'latin1')).result).toEqual({
-    problem: expect.stringMatching(/line 3.*as UTF-8/),
-  })
+it('rejects other encodings', () => {
+  expect(() => copySlide(Buffer.from(ACCENTED, 'latin1'))).toThrow(/a\.slide\.md:5: .*as UTF-8/)
 })
 
 it.each([

@@ -69,6 +69,11 @@ describe('terminal output', () => {
     expect(failure).toContain('add --nowordwrap')
   })
 
+  it('stops at invalid bytes', async () => {
+    const { failure } = await runScript('process.stdout.write(Buffer.from([233, 10]))', '')
+    expect(failure).toContain("isn't UTF-8")
+  })
+
   it('accepts colours and a cleared line', async () => {
     expect(await runScript(ECHO, '\x1B[K\n\x1B[31mred\x1B[m\x1B[K\n')).toEqual({ output: '\nred\n' })
   })

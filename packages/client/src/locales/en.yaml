@@ -993,6 +993,7 @@ status:
   black-screen: The audience’s screen is black. Press b or an arrow key to show the slide
   loading: Loading the slide…
   starting: Loading the slides…
+  slide-failed: This slide can’t be shown. Check your connection, or the terminal if you’re presenting.
   stalled: The slides haven’t loaded yet. If this continues, check the terminal for errors.
 remote:
   on-time: On time
@@ -1303,7 +1304,6 @@ editor:
   write-failed: '{name} was not saved: it was moved or deleted, or the browser may not write to it.'
   confirm-discard: '{name} has unsaved changes. Discard them and open {other}?'
   unknown-encoding: '{name} uses an unsupported text encoding (line {line}). Save it as UTF-8 and open it again.'
-  windows-1252: '{name} was read as Windows-1252 and will be saved as UTF-8. Check its accents before you save.'
   hidden-text: Hidden text in {name} was left out.
   invisible-text: 'White or otherwise invisible text in {name} was left out, because it may be an answer. To show it, change its colour.'
   rotated-image: 'An image in {name} is rotated or flipped in Word, but not on the slides. Rotate the image file and insert it again.'

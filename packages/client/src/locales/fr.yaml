@@ -983,6 +983,7 @@ status:
   black-screen: L’écran du public est noir. Appuyez sur b ou sur une flèche pour afficher la diapositive
   loading: Chargement de la diapositive…
   starting: Chargement des diapositives…
+  slide-failed: Cette diapositive ne peut pas s’afficher. Vérifiez votre connexion, ou le terminal si vous présentez.
   stalled: Les diapositives ne sont pas encore chargées. Si cela persiste, cherchez une erreur dans le terminal.
 remote:
   on-time: Dans les temps
@@ -1289,7 +1290,6 @@ editor:
   write-failed: '{name} n’a pas été enregistré : il a été déplacé ou supprimé, ou le navigateur n’a pas le droit de le modifier.'
   confirm-discard: '{name} contient des modifications non enregistrées. Les abandonner et ouvrir {other} ?'
   unknown-encoding: L’encodage de {name} n’est pas pris en charge (ligne {line}). Enregistrez-le en UTF-8, puis rouvrez-le.
-  windows-1252: '{name} a été lu en Windows-1252 et sera enregistré en UTF-8. Vérifiez ses accents avant d’enregistrer.'
   hidden-text: Le texte masqué de {name} n’a pas été importé.
   invisible-text: 'Un texte blanc ou invisible de {name} n’a pas été importé, car il peut s’agir d’une réponse. Pour l’afficher, changez sa couleur.'
   rotated-image: 'Une image de {name} est pivotée ou retournée dans Word, mais pas sur les diapos. Faites pivoter le fichier image, puis réinsérez-le.'

@@ -1,10 +1,11 @@
 import type { Language, Messages } from './translate.ts'
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { hashContent, readCache, writeCache } from '#base/cache'
 import { resolveProjectPath } from '#base/paths'
 import { parseYamlMapping } from '#base/yaml'
 import content from '#extension/content'
+import { readUtf8File } from '#base/text'
 
 /** Later folders override earlier ones. */
 export const LOCALE_FOLDERS: readonly string[] = [
@@ -118,7 +119,7 @@ function parseCatalog(path: string, text: string): Messages {
 }
 
 function readYaml(path: string): Messages {
-  const text = readFileSync(path, 'utf8')
+  const text = readUtf8File(path)
   const cached = parsedFiles.get(path)
   if (cached?.text === text) return cached.messages
   const messages = parseCatalog(path, text)

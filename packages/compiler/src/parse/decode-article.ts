@@ -1,5 +1,5 @@
 import { ArticleError } from '../model/diagnostics.ts'
-import { decodeText } from './decode-text.ts'
+import { decodeText, getEncoding } from './decode-text.ts'
 import { extractEmbeddedImages } from './embedded-images.ts'
 
 /** Size limit for the text, without embedded images: parsing slows down beyond it. */
@@ -15,22 +15,20 @@ const ZIP_ERROR_MESSAGE = 'this is a ZIP archive: unpack it, or rename it to .do
  * Decodes an article's bytes.
  * @throws {ArticleError} when there are too many, or when `decodeText` doesn't support their encoding.
  */
-export function decodeArticle(bytes: Uint8Array, file: string, warn?: (message: string) => void): string {
+export function decodeArticle(bytes: Uint8Array, file: string): string {
   if (ZIP_SIGNATURE.every((byte, at) => bytes[at] === byte)) throw new ArticleError(file, 1, ZIP_ERROR_MESSAGE)
   if (bytes.length > MAX_FILE_BYTES) {
     const fix = 'split it, or save its images as files'
     throw new ArticleError(file, 1, `the article has ${bytes.length} bytes, more than ${MAX_FILE_BYTES}: ${fix}`)
   }
 
-  const { text, encoding } = decodeText(bytes, file)
+  const text = decodeText(bytes, file)
   const urls = bytes.length > MAX_ARTICLE_BYTES ? extractEmbeddedImages(text).urls : []
-  const size = bytes.length - urls.reduce((sum, url) => sum + url.length, 0) * (encoding.startsWith('utf-16') ? 2 : 1)
+  const size = bytes.length - urls.reduce((sum, url) => sum + url.length, 0) * (getEncoding(bytes) === 'utf-8' ? 1 : 2)
   if (size > MAX_ARTICLE_BYTES) {
     const fix = 'split it into several articles'
     throw new ArticleError(file, 1, `the article has ${size} bytes, more than ${MAX_ARTICLE_BYTES}: ${fix}`)
   }
 
-  if (encoding === 'windows-1252')
-    warn?.(`${file}:1: the article is not UTF-8 and was read as Windows-1252: check its accents and save it as UTF-8`)
   return text
 }

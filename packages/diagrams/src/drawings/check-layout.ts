@@ -68,9 +68,6 @@ function checkText(text: TextPart, parts: DrawingPart[], clicks: number, idealVi
     conflicts.push({ problem, fix: `Use ${idealViewBox}, and don't scale text down` })
   }
 
-  if (joinSpans(text).includes('\uFFFD'))
-    conflicts.push({ problem: 'has an unreadable character', fix: 'Save the file as UTF-8' })
-
   const textIndex = parts.indexOf(text)
   const surfaces = findSurfaces(text, parts, clicks)
     .filter(surface => sharesClick(surface, text.style.state))

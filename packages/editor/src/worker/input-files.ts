@@ -11,8 +11,10 @@ import { isFontFile } from '#compiler/branding'
 import { findFontFamily } from '#compiler/measure'
 import { RE_CROP } from '#compiler/photos'
 import {
-  decodeIncludedText,
+  ArticleError,
+  decodeForSearch,
   decodePath,
+  decodeText,
   decodeUrl,
   getPlayerSize,
   getSvgSize,
@@ -111,14 +113,20 @@ export class InputFiles {
     }
   }
 
-  readText(url: string): string | undefined {
-    const path = this.#resolvePath(url)
-    return path && decodeIncludedText(this.#bytes.get(path)!)
-  }
-
   createTextLookup(): TextLookup {
     const names = new Set([...this.#bytes.keys()].flatMap(path => path.split('/')))
-    const findText: TextLookup = url => this.readText(url)
+    const findText: TextLookup = (url, options) => {
+      const path = this.#resolvePath(url)
+      try {
+        return path && decodeText(this.#bytes.get(path)!, path)
+      } catch (error) {
+        if (!(error instanceof ArticleError)) throw error
+        // The rest of a saved ZIP must still open.
+        options?.onFound?.(error.file)
+        options?.onRefusal?.(describeInvalidText(error))
+        return undefined
+      }
+    }
     findText.hasProjectFile = name => names.has(name)
 
     return findText
@@ -132,7 +140,7 @@ export class InputFiles {
 
   #readImage(path: string, findPhoto?: PhotoLookup): FoundImage {
     const bytes = this.#bytes.get(path)!
-    const drawing = isDrawingFile(path) && this.#addDrawing(decodeIncludedText(bytes), path, findPhoto)
+    const drawing = isDrawingFile(path) && this.#addDrawing(decodeText(bytes, path), path, findPhoto)
     return drawing || describeImage(path, bytes)
   }
 
@@ -196,12 +204,17 @@ export class InputFiles {
 
         found[image.url] = path
         return whole
-      } catch {
+      } catch (error) {
+        if (error instanceof ArticleError) return { problem: `can't be read. ${describeInvalidText(error)}` }
         // The image parsers have no common error type for a damaged file.
         return { problem: 'is not a readable image. Convert it to PNG or SVG' }
       }
     }
   }
+}
+
+function describeInvalidText({ line, message }: ArticleError): string {
+  return `Line ${line}: ${message}`
 }
 
 async function createCropUrl({ bytes, crop, type, finish }: CropJob): Promise<string> {
@@ -228,7 +241,7 @@ function describeImage(path: string, original: Uint8Array): FoundImage {
 /** @throws {Error} if the bytes aren't an image */
 function describeMedia(bytes: Uint8Array, extension: string): Omit<FoundImage, 'url'> {
   if (isMediaFile(extension)) return getPlayerSize(extension)
-  const vectorSize = extension === '.svg' ? getSvgSize(new TextDecoder().decode(bytes)) : undefined
+  const vectorSize = extension === '.svg' ? getSvgSize(decodeForSearch(bytes)) : undefined
   return { ...(vectorSize ?? readDisplaySize(bytes)), hasLightInk: hasLightInk(bytes) }
 }
 

@@ -15,14 +15,19 @@ const citedByFiles = new WeakMap<InputFiles, OpenedArticle>()
 function readCited({ source, sourceLine }: Outline, file: string, files: InputFiles, missing: string): OpenedArticle {
   const cached = citedByFiles.get(files)
   if (cached?.cited.file === source) return cached
+
+  let cause = missing
+  const onRefusal = (refusal: string) => (cause = `can't be read. ${refusal}`)
+  const findText = files.createTextLookup()
   // A document was converted to Markdown when it was opened.
-  const text = files.readText(isDocument(source) ? source.replace(/\.\w+$/, '.md') : source)
-  if (text === undefined) throw new ArticleError(file, sourceLine, `${source} ${missing}`, 'source-not-found')
+  const text = findText(isDocument(source) ? source.replace(/\.\w+$/, '.md') : source, { onRefusal })
+  if (text === undefined) throw new ArticleError(file, sourceLine, `${source} ${cause}`, 'source-not-found')
+
   try {
     const cited = readCitedArticle(text, {
       file: source,
       isImported: isDocument(source),
-      findText: files.createTextLookup(),
+      findText,
       findImage: files.createImageLookup({}, missing),
       findPrivateImage: files.createImageLookup({}, missing),
       findFont: files.createFontLookup({}, missing),

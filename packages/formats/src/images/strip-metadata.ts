@@ -1,3 +1,4 @@
+import { decodeText, getEncoding } from '#compiler/utils'
 import { encodeLatin1, readLatin1 } from './bytes.ts'
 import { isGif, stripGif } from './strip-gif.ts'
 import { isHeif, stripHeif } from './strip-heif.ts'
@@ -18,11 +19,9 @@ const RE_SVG_TEXT_URL = /^(data:image\/svg\+xml(?:;(?!base64)[\w=-]+)*,)(.*<\/sv
 
 /** Reads markup with one character per byte, which preserves any ASCII-based encoding. UTF-16 becomes UTF-8. */
 function readMarkup(bytes: Uint8Array): string | undefined {
-  const start = readLatin1(bytes, 0, 1024)
-  const utf16 = { ÿþ: 'utf-16le', þÿ: 'utf-16be' }[start.slice(0, 2)]
-  if (utf16)
-    return readMarkup(new TextEncoder().encode(new TextDecoder(utf16).decode(bytes).replace(/^<\?xml[^>]*>/, '')))
-  return /^(?:\xEF\xBB\xBF)?\s*</.test(start) ? readLatin1(bytes) : undefined
+  if (getEncoding(bytes) !== 'utf-8')
+    return readMarkup(new TextEncoder().encode(decodeText(bytes, 'image.svg').replace(/^<\?xml[^>]*>/, '')))
+  return /^(?:\xEF\xBB\xBF)?\s*</.test(readLatin1(bytes, 0, 1024)) ? readLatin1(bytes) : undefined
 }
 
 /**

@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs'
 import { readFile, writeFile } from 'node:fs/promises'
 import { basename } from 'node:path'
 import { UserError } from '#base/errors'
+import { decodeFile } from '#base/text'
 import {
   assertCanOverwrite,
   backUpFile,
@@ -24,7 +25,7 @@ function parseTimeOption(option: string, text: string, began: string): number {
 }
 
 async function readText(file: string): Promise<string> {
-  return readFile(file, 'utf8').catch((error: NodeJS.ErrnoException) => {
+  const bytes = await readFile(file).catch((error: NodeJS.ErrnoException) => {
     throw new UserError(
       error.code === 'ENOENT'
         ? `${file}: file not found. ` +
@@ -33,6 +34,7 @@ async function readText(file: string): Promise<string> {
       { cause: error },
     )
   })
+  return decodeFile(bytes, file)
 }
 
 /** Prefixes a parse error with the file name. */
@@ -70,7 +72,7 @@ function assertCanWriteOutputs({ file, logs, write, page, article }: StoryPaths)
 
 /** A recording can't be made again, so an earlier one is kept. */
 async function writeRecording(path: string, text: string): Promise<void> {
-  const previous = existsSync(path) ? await readText(path) : ''
+  const previous = existsSync(path) ? await readFile(path, 'utf8') : ''
   if (previous !== '' && previous !== text) backUpFile(path, 'held another recording')
   await writeAtomically(path, draft => writeFile(draft, text))
 }

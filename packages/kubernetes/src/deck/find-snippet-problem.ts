@@ -1,11 +1,13 @@
 import type { Tag } from '#cli/tags'
-import { readdirSync, readFileSync } from 'node:fs'
+import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { resolveProjectPath } from '#base/paths'
 import { toPascalCase } from '#cli/evaluate'
 import { describeSnippetProblem, isSnippetTag } from '../slide/snippet-problem.ts'
 import { parseLiteral } from '../vite/parse-literal.ts'
+import { readUtf8File } from '#base/text'
 
+const RE_SHOWN_FILE = /^[^.].*\.(?:yaml|console)$/
 const RE_DRAWN = /^:?drawn(?:=["'](?:true)?["'])?$/
 const RE_BINDING = /^[^=]*=\s*.|.$/g
 
@@ -27,7 +29,8 @@ export function findSnippetProblem({ name, attributes, source }: Tag): string | 
 
   const folder = resolveProjectPath('snippets')
   const files = readdirSync(folder, { withFileTypes: true }).filter(entry => !entry.isDirectory())
-  const snippets = Object.fromEntries(files.map(file => [file.name, readFileSync(join(folder, file.name), 'utf8')]))
+  const shown = files.filter(file => RE_SHOWN_FILE.test(file.name))
+  const snippets = Object.fromEntries(shown.map(file => [file.name, readUtf8File(join(folder, file.name))]))
   const isDrawn = attributes.some(attribute => RE_DRAWN.test(attribute.source))
   const [marks, answer] = ['marks', 'answer'].map(prop => readObjectProp(attributes, prop))
   return describeSnippetProblem(

@@ -1,19 +1,19 @@
 import type { Plugin } from 'vite'
 import type { Exercise, ExerciseFile } from '#compiler/exercises'
 import type { PageExercise } from '#live/exercises'
-import { readFileSync } from 'node:fs'
 import { resolveProjectPath } from '#base/paths'
 import { parseYamlMapping } from '#base/yaml'
 import { languages } from '#client/messages'
 import { localizeExercises } from '#compiler/exercises'
 import { EXERCISES_FILE } from '../talk-paths.ts'
+import { readUtf8File } from '#base/text'
 
 const prefix = 'virtual:podium/tasks'
 
 /** Reads the exercises that ship with Podium. */
 export function readBuiltInExercises(language: string): Exercise[] {
   const path = resolveProjectPath(EXERCISES_FILE)
-  return localizeExercises(parseYamlMapping<ExerciseFile>(path, readFileSync(path, 'utf8')), language)
+  return localizeExercises(parseYamlMapping<ExerciseFile>(path, readUtf8File(path)), language)
 }
 
 /** Solutions are for the author only. */

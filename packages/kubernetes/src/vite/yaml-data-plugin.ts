@@ -1,11 +1,11 @@
 import type { Plugin } from 'vite'
-import { readFile } from 'node:fs/promises'
 import { parseSnippet } from '#components/input'
+import { readUtf8File } from '#base/text'
 
 /** Every deck's build has this module, so a mistake must break only the slides that import it. */
-async function generateModule(file: string): Promise<string> {
+function generateModule(file: string): string {
   try {
-    return `export default ${JSON.stringify(parseSnippet(file, await readFile(file, 'utf8')))}`
+    return `export default ${JSON.stringify(parseSnippet(file, readUtf8File(file)))}`
   } catch (error) {
     const { message } = error as Error
     return `throw new Error(${JSON.stringify(message)})\nexport default undefined`
@@ -19,10 +19,10 @@ export function createYamlDataPlugin(): Plugin {
     enforce: 'pre',
     load: {
       filter: { id: /\.yaml\?(?:.*&)?data(?:[=&]|$)/ },
-      async handler(id) {
+      handler(id) {
         const file = id.split('?')[0]!
         this.addWatchFile(file)
-        return { code: await generateModule(file), map: null, moduleType: 'js' }
+        return { code: generateModule(file), map: null, moduleType: 'js' }
       },
     },
   }

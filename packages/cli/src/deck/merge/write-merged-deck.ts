@@ -1,5 +1,5 @@
 import type { MergedDeck } from './merge-decks.ts'
-import { readFileSync, statSync } from 'node:fs'
+import { statSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { relative } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
@@ -10,6 +10,7 @@ import { assertCanOverwrite } from '../../safe-write/overwrite.ts'
 import { SETTLE_MS } from '../partial-save-guard.ts'
 import { readMergeBase } from './merge-base.ts'
 import { hasLostEdits } from './merge-decks.ts'
+import { readUtf8File } from '#base/text'
 
 const MAX_ATTEMPTS = 10
 
@@ -31,7 +32,7 @@ async function replaceDeck(path: string, saved: string, merged: MergedDeck): Pro
   await writeMergeBackup(path, saved)
   await writeAtomically(path, async draft => {
     await writeFile(draft, merged.text)
-    if (readFileSync(path, 'utf8') !== saved) throw new ConcurrentSaveError()
+    if (readUtf8File(path) !== saved) throw new ConcurrentSaveError()
     if (hasLostEdits(merged)) backUpFile(path, 'loses edits to hiding')
   })
 }
@@ -39,7 +40,7 @@ async function replaceDeck(path: string, saved: string, merged: MergedDeck): Pro
 /** Replaces a deck with its merged version. If it is saved in the meantime, merges it again. */
 export async function writeMergedDeck(path: string, merge: (saved: string) => MergedDeck): Promise<MergedDeck> {
   for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-    const saved = readFileSync(path, 'utf8')
+    const saved = readUtf8File(path)
     if (!readMergeBase(saved)) {
       await setTimeout(SETTLE_MS)
       continue

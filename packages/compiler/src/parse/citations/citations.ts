@@ -28,7 +28,7 @@ export function createCitations(
       const text = isBibtex ? findText(name) : undefined
       if (text !== undefined) return [{ name, text }]
       const problem = isBibtex
-        ? "can't be read. It must be in the article's folder or project, and at most 1 MB"
+        ? "can't be read. It must be UTF-8, in the article's folder or project, and at most 1 MB"
         : 'is not a .bib file. Export it as BibTeX'
       report.warn(bibliography.line, `bibliography ${name} ${problem}`, 'bibliography-not-loaded')
       return []

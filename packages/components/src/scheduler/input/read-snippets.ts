@@ -1,16 +1,16 @@
 import type { NodeInput, PodInput } from './cluster-input.ts'
-import { readFileSync } from 'node:fs'
 import { UserError } from '#base/errors'
 import { resolveProjectPath } from '#base/paths'
 import { readQuantity } from '#scenes/input'
 import { readNodes } from './cluster-input.ts'
 import { parseSnippet } from './parse-snippet.ts'
 import { getPodInput } from './pod-input.ts'
+import { readUtf8File } from '#base/text'
 
 function readSnippet<T>(name: string, read: (value: any) => T): T {
   const path = `snippets/${name}`
   const file = resolveProjectPath(path)
-  const value = parseSnippet(file, readFileSync(file, 'utf8'))
+  const value = parseSnippet(file, readUtf8File(file))
 
   try {
     return read(value)

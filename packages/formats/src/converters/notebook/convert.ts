@@ -82,7 +82,7 @@ function convertCell(cell: NotebookCell, { language, images, warnings }: Noteboo
 
 /** @throws {Error} if the file isn't a notebook in format 4 */
 export function convertNotebook({ path, bytes }: ImportedFile): ImportResult {
-  const { cells, frontmatter, language, execute } = parseNotebook(decodeText(bytes, path).text)
+  const { cells, frontmatter, language, execute } = parseNotebook(decodeText(bytes, path))
   const context: NotebookContext = { language, images: createImageFiles(path), warnings: createWarningLog() }
   const blocks: string[] = []
   const isSlideshow = cells.filter(cell => RE_SLIDE.test(cell.metadata.slideshow?.slide_type ?? '')).length > 1

@@ -3,6 +3,7 @@ import type { JsonRecord } from '#live/recording'
 import { readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { getErrorCode, UserError } from '#base/errors'
+import { ENCODING_PROBLEM } from '#compiler/utils'
 import { convertAuditLog, MAX_RECORD_LENGTH, parseAuditRecord } from '#live/recording'
 import { readRecords, STDIN } from './read-records.ts'
 
@@ -92,6 +93,8 @@ async function scanFile(scan: AuditScan, file: string): Promise<void> {
       throw new UserError(`${file}: no such file. Check the path after --from-audit`, { cause: error })
     if (code.startsWith('Z_'))
       throw new UserError(`${formatFile(file)}: truncated or corrupt gzip data. Download it again`, { cause: error })
+    if (code === 'ERR_ENCODING_INVALID_ENCODED_DATA')
+      throw new UserError(`${formatFile(file)}: ${ENCODING_PROBLEM}`, { cause: error })
     throw error
   }
 }

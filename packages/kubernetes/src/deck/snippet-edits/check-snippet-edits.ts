@@ -2,7 +2,6 @@ import type { Problem } from '#cli/log'
 import type { Slide } from '#compiler'
 import type { SlideConfig } from '#compiler/config'
 import type { SnippetEdit } from './list-snippet-edits.ts'
-import { readFileSync } from 'node:fs'
 import { resolveProjectPath } from '#base/paths'
 import { isYamlError } from '#base/yaml'
 import { getPageCounter } from '#client/text'
@@ -11,6 +10,7 @@ import { parseSnippet } from '#components/input'
 import { withTagScene } from '#components/tags'
 import { listDeploymentEdits, listNodeEdits } from './list-snippet-edits.ts'
 import { FIXED_VALUES } from './story-values.ts'
+import { readUtf8File } from '#base/text'
 
 /** `readers` are the pictures that show an edit. */
 const SNIPPETS = [
@@ -62,7 +62,7 @@ function listStorySlides(slides: readonly Slide[]): StorySlide[] {
 function readSnippet(file: string): unknown {
   const path = resolveProjectPath(file)
   try {
-    return parseSnippet(path, readFileSync(path, 'utf8'))
+    return parseSnippet(path, readUtf8File(path))
   } catch (error) {
     if (isYamlError(error)) return undefined
     throw error

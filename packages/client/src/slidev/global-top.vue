@@ -6,6 +6,9 @@ import GlossaryTooltip from '../slide-viewer/GlossaryTooltip.vue'
 import TouchToolbar from '../slide-viewer/TouchToolbar.vue'
 import { usePhoneRemote } from './remote/usePhoneRemote.ts'
 import { useLetterbox } from './useLetterbox.ts'
+// Not in styles/index.ts, which the print page loads too.
+import './viewer-layout.css'
+import './print-slide.css'
 
 const PhoneRemote = defineAsyncComponent(() => import('./remote/PhoneRemote.vue'))
 

@@ -29,7 +29,7 @@ export function showFooterBanner(id: string, text: string): void {
   )
 }
 
-/** Shows a banner above the presenter view, without covering its timer or toolbar (slidev.css). */
+/** Shows a banner above the presenter view, without covering its timer or toolbar (viewer-layout.css). */
 export function showPresenterBanner(id: string, text: string, isFailure: boolean): void {
   showBanner(
     id,

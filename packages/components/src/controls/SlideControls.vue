@@ -346,10 +346,3 @@ onUnmounted(() => removeEventListener('keydown', closeOnEscape, { capture: true 
   }
 }
 </style>
-
-<style>
-/* On a phone, the controls need this space. */
-body:has(> .slide-controls.open) :is(.article-text, .reader-turn) {
-  display: none;
-}
-</style>

@@ -13,4 +13,3 @@ import '../../styles/reader.css'
 // Not in all.css, because Vite reads a CSS @import from disk and skips the plugin that generates this file.
 import '../../styles/branding.css'
 import '../slidev.css'
-import '../print-slide.css'

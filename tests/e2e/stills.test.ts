@@ -93,6 +93,21 @@ describe('an animation that starts and ends blank', () => {
   })
 })
 
+it('downloads only the images in the viewport for a screenshot', async () => {
+  const gif = readFixture('animations/blocks.gif')
+  const page = await openPage(
+    '<img src="shown.gif"><img src="hidden.gif" hidden><img src="below.gif" style="display: block; margin-top: 200vh">',
+    { 'shown.gif': gif, 'hidden.gif': gif, 'below.gif': gif },
+  )
+  const requested: string[] = []
+  page.on('request', request => requested.push(new URL(request.url()).pathname))
+
+  await replaceImagesWithStills(page, { isViewportOnly: true })
+
+  expect(requested.filter(path => path.endsWith('.gif'))).toEqual(['/shown.gif'])
+  expect(await page.locator('img').first().getAttribute('src')).toMatch(/^data:image\/png/)
+})
+
 describe('a still image', () => {
   function drawPhoto(): Canvas {
     const canvas = createCanvas(480, 360)

@@ -35,7 +35,7 @@ export async function writePreviewImage(
       await page.goto(`${server.url}${path}`, { waitUntil: 'networkidle' })
       await page.evaluate(() => document.documentElement.classList.add('no-site-header'))
       if (readySelector) await page.locator(readySelector).waitFor()
-      await replaceImagesWithStills(page)
+      await replaceImagesWithStills(page, { isViewportOnly: true })
       await page.screenshot({ path: join(folder, image) })
     },
   )

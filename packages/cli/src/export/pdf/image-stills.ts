@@ -62,15 +62,24 @@ async function createStill(page: PrintPage, url: string): Promise<Still | undefi
   }
 }
 
-/** Replaces each animated image with a frame that has content, and each WebP or AVIF photo with a JPEG. */
-export async function replaceImagesWithStills(page: PrintPage): Promise<void> {
-  const urls = await page.evaluate(() => [
-    ...Array.from(document.images, ({ src }) => src),
-    ...Array.from(
-      document.querySelectorAll<SVGImageElement>('.svg-drawing image'),
-      ({ href }) => new URL(href.baseVal, document.baseURI).href,
-    ),
-  ])
+/** Runs in the page. */
+function listImageUrls(isViewportOnly: boolean): string[] {
+  function isInViewport(image: Element): boolean {
+    const { top, right, bottom, left } = image.getBoundingClientRect()
+    return image.checkVisibility() && bottom >= 0 && right >= 0 && top < innerHeight && left < innerWidth
+  }
+
+  return [...document.querySelectorAll<HTMLImageElement | SVGImageElement>('img, .svg-drawing image')]
+    .filter(image => !isViewportOnly || isInViewport(image))
+    .map(image => ('src' in image ? image.src : new URL(image.href.baseVal, document.baseURI).href))
+}
+
+/**
+ * Replaces each animated image with a frame that has content, and each WebP or AVIF photo with a JPEG. It downloads
+ * every image to find them, so a screenshot asks only for those in the viewport.
+ */
+export async function replaceImagesWithStills(page: PrintPage, { isViewportOnly = false } = {}): Promise<void> {
+  const urls = await page.evaluate(listImageUrls, isViewportOnly)
 
   for (const url of new Set(urls)) {
     const still = url && (await createStill(page, url))

@@ -12,6 +12,7 @@ import { scaleRuns } from '../../packages/compiler/test/sweep.ts'
 const INLINES = [
   ...['example.org', 'www.example.org/a_b', 'README.md', 'ada@example.org', '10.0.0.1', 'пример.рф', '//example.org'],
   ...['https://example.org/é?a=1&b=2#c', 'https://ada:pw@example.org/', 'http://[::1]:80/', 'ftp://example.org'],
+  ...['https://ada:pw@example.org/&notit;', '[a](https://example.org/?a&amp;copy;)'],
   ...['[a](https://example.org/a%20b)', '[a](<https://bücher.example/ü x>)', '[a](tel:+15550100)', '[a]', '[a]: b'],
   ...['<https://example.org>', '\\<!doctype a>', '\\<!-->', '\\<?a?>', '\\<Foo />', '{{ a }}', '![a `b`](a.png)'],
   ...['&amp;copy;', '&amp;copy', '&notit;', '&#35;', '&nbsp;', '\\', '\\ ', '`a`', '` `', '`   `', '`` ` ``', '`'],

@@ -18,7 +18,8 @@ import { readPdf } from '../../packages/cli/test/read-pdf.ts'
 import { isFullRun } from '../../packages/compiler/test/sweep.ts'
 import { createClone, FIXTURES, readText, removeScenes } from '../talk/create-clone.ts'
 
-const RE_SCENE_TAG = /<(?:Scene|EtcdWatch|SchedulerDecision)\s/
+/** A decision with its own input takes one page for each pod. */
+const RE_SCENE_TAG = /<(?:Scene|EtcdWatch)\s|<SchedulerDecision \/>/
 const RE_REDRAWN_TAG = /<(?:SameDoor|WorkerNode|ThenAndNow|ExamOverview)\s/g
 
 const released = readText(FIXTURES, '9d3ebe8a/slides.md')
@@ -162,6 +163,7 @@ it.runIf(isFullRun)(
 
     const [scheduler, watch] = slides.slice(-2).map(({ index }) => getSlidePages(pdf, index).join(' '))
     expect.soft(scheduler).toContain('large')
+    expect.soft(scheduler).toContain('small')
     expect.soft(scheduler).toMatch(/3\sCPUs/)
     expect.soft(watch).toContain('Chacun demande une fois')
   },

@@ -73,6 +73,9 @@ function formatWord(count: number): string {
   return `w${String(count).replace(/\d/g, digit => 'abcdefghij'[Number(digit)]!)}w`
 }
 
+/** On a line of its own, it starts a comment in every dialect, which is meant to be lost. */
+const RE_COMMENT_START = /^%%$/m
+
 export const punctuatedArticle: fc.Arbitrary<string> = fc
   .tuple(fc.constantFrom('', '# Title\n\n## Part\n\n'), fc.array(block, { minLength: 1, maxLength: 6 }))
   .map(([opening, blocks]) => {
@@ -82,3 +85,4 @@ export const punctuatedArticle: fc.Arbitrary<string> = fc
     const hasMarkup = Object.values(OTHER_TOOLS_MARKUP).some(pattern => pattern.test(body))
     return hasMarkup ? `---\ndialect: gfm\n---\n\n${body}` : body
   })
+  .filter(article => !RE_COMMENT_START.test(article))

@@ -206,6 +206,14 @@ function createInlineCodeHandler(target: TextTarget): Handle {
 
 const RE_PLAIN_URL = /^https?:\/\/[\w.\-/%?=#+;,]+$/
 
+/** Markdown and HTML decode character references in a URL too. */
+function escapeUrl(url: string): string {
+  const encode = (char: string) =>
+    encodeURIComponent(char).replace(/[*'()~_]/g, c => `%${c.charCodeAt(0).toString(16).toUpperCase()}`)
+
+  return url.replace(/[\s<>"'`\\(){}[\]|*_$~@]/g, encode).replace(/&(?=#?\w+;)/g, '&amp;')
+}
+
 function serializeLink(node: Link, _: Parents | undefined, state: State, info: Info): string {
   if (RE_PLAIN_URL.test(node.url) && toPlainText(node) === node.url) return `<${node.url}>`
   // The text `click`, or a trailing `[click`, would form a Slidev click marker with the link's brackets.
@@ -213,9 +221,7 @@ function serializeLink(node: Link, _: Parents | undefined, state: State, info: I
     .containerPhrasing(node, { ...info, before: '[', after: ']' })
     .replace(/\\?\[(?=click(?::[^[\]]*)?$)/i, '&#91;')
     .replace(/^c(?=lick(?::\d+)?$)/i, letter => `&#${letter.charCodeAt(0)};`)
-  const url = node.url.replace(/[\s<>"'`\\(){}[\]|*_$~@]/g, char =>
-    encodeURIComponent(char).replace(/[*'()~_]/g, c => `%${c.charCodeAt(0).toString(16).toUpperCase()}`),
-  )
+  const url = escapeUrl(node.url)
   const download = node.data?.hProperties?.download
   if (download) return `<a href="${url}" download="${escapeSyntax(String(download))}">${inner}</a>`
   // Slidev would take a link to another lesson for a route of this deck.

@@ -15,6 +15,7 @@ import { addAltTexts } from './add-alt-texts.ts'
 import { arrangeNotesPages } from './arrange-notes-pages.ts'
 import { setPdfCreator } from './creator-metadata.ts'
 import { withPrintView } from './export-pdf.ts'
+import { preloadPdfLibraries } from './preload-pdf-libraries.ts'
 import { replaceVariableFonts } from './replace-variable-fonts.ts'
 
 export type NotesPdfOptions = PrintViewOptions & Omit<NotesDocument, 'slides'>
@@ -57,6 +58,8 @@ async function printPages({ title, paper, ...options }: NotesPdfOptions): Promis
     await arrangeNotesPages(page, { title, paper, slides })
     await addAltTexts(page)
     await replaceVariableFonts(page)
+
+    preloadPdfLibraries()
     const pdf = await withPrintTimeout(
       page.pdf({ tagged: true, outline: true, preferCSSPageSize: true, printBackground: true }),
     )

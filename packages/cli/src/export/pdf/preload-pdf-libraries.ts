@@ -17,5 +17,6 @@ async function loadPdfjsParser(): Promise<void> {
  * A library that fails to load fails again where it is used.
  */
 export function preloadPdfLibraries(): void {
-  void setTimeout(DELAY_MS).then(() => Promise.allSettled([import('pdf-lib'), loadPdfjsParser()]))
+  // Importing pdf-lib itself would put all of it in the bundle.
+  void setTimeout(DELAY_MS).then(() => Promise.allSettled([import('./finish-pdf.ts'), loadPdfjsParser()]))
 }

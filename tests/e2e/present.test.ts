@@ -190,6 +190,8 @@ describe('a presenter and an audience', () => {
     await presenterPage.bringToFront()
     await presenterPage.mouse.move(300, 250)
     await audience.locator('.pointer-dot').waitFor()
+    expect(await audience.locator('#slide-content > div > svg').isVisible()).toBe(false)
+    expect(await presenterPage.locator('.pointer-dot').count()).toBe(0)
     // Animations pause in background windows.
     const expectZoom = async (scale: string) => {
       await audience.bringToFront()

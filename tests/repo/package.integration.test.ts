@@ -109,7 +109,7 @@ describe('the npm package', () => {
 
   it.each([
     ['node', ['pdf-lib', 'remark-parse', 'zod']],
-    ['renderer', ['@vue/runtime-core', '@fontsource-variable/inter', 'katex']],
+    ['renderer', ['@vue/runtime-core', '@fontsource-variable/inter', 'Newsreader', 'katex']],
   ])('has the licences of what dist/%s bundles, and no local path', (folder, names) => {
     const read = (file: string) => readFileSync(join(projectRoot, file), 'utf8')
     expect(files).toContain(`dist/${folder}/licenses.txt`)

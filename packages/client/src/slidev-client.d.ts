@@ -45,6 +45,8 @@ export interface SharedState {
   clicks: number
   clicksTotal: number
   timer: { status: 'stopped' | 'running' | 'paused'; slides: object; startedAt: number; pausedAt: number }
+  /** The presenter's pointer, in percent of the slide. */
+  cursor?: { x: number; y: number; style?: 'cursor' | 'laser' }
   /** Sends a partial update. Available only in dev. */
   $patch?: (some: Partial<SharedState>) => Promise<unknown>
 }

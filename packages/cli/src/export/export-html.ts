@@ -8,7 +8,7 @@ import { writeAtomically } from '../safe-write/atomic-write.ts'
 import { backUpFile, computeChecksum } from '../safe-write/backup.ts'
 import { assertCanOverwrite } from '../safe-write/overwrite.ts'
 import { withIsolatedTmpdir } from '../safe-write/temporary-folder.ts'
-import { readIconLicense } from '../slidev/icon-license-plugin.ts'
+import { readIconLicense } from '../slidev/asset-licenses-plugin.ts'
 import { withPrintView } from './pdf/export-pdf.ts'
 
 export interface HtmlOptions extends PrintViewOptions {

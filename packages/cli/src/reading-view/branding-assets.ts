@@ -1,7 +1,7 @@
 import type { BrandingConfig } from '#client/themes'
 import { readFileSync } from 'node:fs'
-import { createRequire } from 'node:module'
 import { basename, join } from 'node:path'
+import { resolveProjectPath } from '#base/paths'
 import {
   createFontFaces,
   generateThemeCss,
@@ -19,6 +19,7 @@ export interface BrandingAssets {
   files: Map<string, Uint8Array>
 }
 
+const NEWSREADER_CSS = resolveProjectPath('packages/client/src/styles/fonts/newsreader.css')
 const HEADINGS = ':is(h1, h2, h3, h4, h5, h6)'
 /** The colours of covers and full-colour slides, which a page would load in vain. */
 const RE_SLIDE_TOKEN = /--(?:deep[a-z-]{0,9}|field-(?:ink|soft|accent|display|mark)): #\w+; /g
@@ -35,17 +36,9 @@ export async function createTitleFontAssets(branding: BrandingConfig, text: stri
     return `fonts/${basename(file)}`
   }
   const characters = await listPageCodePoints([text])
-  const faces = await Promise.all(
-    ['opsz', 'opsz-italic'].map(name =>
-      subsetFontFaces(
-        createRequire(import.meta.url).resolve(`@fontsource-variable/newsreader/${name}.css`),
-        characters,
-        addFile,
-      ),
-    ),
-  )
+  const faces = await subsetFontFaces(NEWSREADER_CSS, characters, addFile)
   return {
-    style: `\n${faces.join('\n')}\nhtml body ${HEADINGS} { font-family: var(--title-font); font-weight: 520 }`,
+    style: `\n${faces}\nhtml body ${HEADINGS} { font-family: var(--title-font); font-weight: 520 }`,
     files,
   }
 }

@@ -1,6 +1,6 @@
 import type { InlineConfig, PluginOption } from 'vite'
 import { mergeConfig } from 'vite'
-import { createPatchPlugin } from '../slidev/patch-plugin.ts'
+import { createAssetLicensesPlugin } from '../slidev/asset-licenses-plugin.ts'
 import { importSlidevDependency } from '../slidev/slidev-packages.ts'
 import { createPageConfig } from './page-config.ts'
 
@@ -35,7 +35,7 @@ const woff2OnlyPlugin = {
 /** The Vite config of a page that renders slides without Slidev (packages/client/src/renderer). */
 export async function createRendererConfig(folder: string, pagePlugins: PluginOption[]): Promise<InlineConfig> {
   const { plugins, nested } = await loadSlidevStylePlugins()
-  return mergeConfig(createPageConfig(folder, [...pagePlugins, createPatchPlugin('title-font'), ...plugins]), {
+  return mergeConfig(createPageConfig(folder, [...pagePlugins, createAssetLicensesPlugin(), ...plugins]), {
     resolve: { dedupe: ['vue'] },
     css: { postcss: { plugins: [nested, woff2OnlyPlugin] } },
     build: { target: 'es2023' },

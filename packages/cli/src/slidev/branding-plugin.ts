@@ -9,8 +9,8 @@ import { createLogoBackground, generateBrandingCss, usesNewsreader } from '#clie
 import { getMimeType } from '#formats/files'
 import { restoreHeadmatter } from './restore-deck.ts'
 
-/** The style sheets of the journal theme's title font. */
-const RE_NEWSREADER_CSS = /\/@fontsource-variable\/newsreader\/[^?]+\.css(?:\?|$)/
+/** The style sheet of the journal theme's title font. */
+const RE_NEWSREADER_CSS = /\/styles\/fonts\/newsreader\.css(?:\?|$)/
 const STYLESHEET_PATH = resolveProjectPath('packages/client/src/styles/branding.css')
 
 /** Reads a logo file and crops its margins. */

@@ -1,5 +1,6 @@
 import type { Plugin } from 'vite'
 import { readdir, readFile } from 'node:fs/promises'
+import { createRequire } from 'node:module'
 import { basename, dirname, extname, join } from 'node:path'
 import { readCache, writeCache } from '#base/cache'
 import { rethrowUnlessSystemError } from '#base/errors'
@@ -99,7 +100,7 @@ async function writeSubset(file: string, codePoints: number[]): Promise<string> 
 }
 
 /**
- * Returns the `@font-face` rules of a Fontsource style sheet, subset to some characters. Unused faces are dropped.
+ * Returns the `@font-face` rules of a style sheet like Fontsource's, subset to some characters. Unused faces are dropped.
  * @param path the style sheet
  * @param characters the code points to keep
  * @param toUrl returns the URL for the path of a subset
@@ -110,11 +111,12 @@ export async function subsetFontFaces(
   toUrl: (file: string) => string,
 ): Promise<string> {
   const faces = (await readFile(path, 'utf8')).match(/@font-face\s*\{[^}]*\}/g) ?? []
-  const remaining = new Set(characters)
+  const remainingByStyle = { normal: new Set(characters), italic: new Set(characters) }
   const rules: string[] = []
   // Where ranges overlap, browsers try the last face first.
   for (const face of faces.toReversed()) {
-    const file = join(dirname(path), /url\(([^)]+)\)/.exec(face)![1]!)
+    const file = createRequire(path).resolve(/url\('?([^')]+)/.exec(face)![1]!)
+    const remaining = remainingByStyle[face.includes('font-style: italic') ? 'italic' : 'normal']
     const codePoints = filterByUnicodeRange(/unicode-range:\s*([^;]+)/.exec(face)![1]!, remaining)
     codePoints.forEach(character => remaining.delete(character))
     if (codePoints.length === 0) continue
@@ -140,7 +142,7 @@ export function createSubsetFontsPlugin(getTexts: () => string[]): Plugin {
     apply: 'build',
     enforce: 'pre',
     load: {
-      filter: { id: /\/@fontsource-variable\/[^?]+\.css$/ },
+      filter: { id: [/\/@fontsource-variable\/[^?]+\.css$/, /\/styles\/fonts\/newsreader\.css$/] },
       async handler(id) {
         characters ??= listPageCodePoints(getTexts())
         const toUrl = (file: string) => `${toRelativeCssUrl(dirname(id), file)}?no-inline`

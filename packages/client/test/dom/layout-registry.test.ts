@@ -9,5 +9,5 @@ it.each(LAYOUT_NAMES)('the %s layout has a Slidev component', name => {
 })
 
 it('the web editor has a component for exactly the layouts that the compiler defines', () => {
-  expect(Object.keys(layouts).sort()).toEqual([...LAYOUT_NAMES, 'default'].sort())
+  expect(Object.keys(layouts).sort()).toEqual([...LAYOUT_NAMES, 'default', 'error'].sort())
 })

@@ -39,13 +39,7 @@ export async function waitForSlides(page: Page, slides: number): Promise<void> {
 /** One-based numbers of the slides that Slidev replaced with an error message. */
 export async function findBrokenSlideNumbers(page: BrowserPage): Promise<number[]> {
   return page.evaluate(
-    printed =>
-      [...document.querySelectorAll<HTMLElement>(printed)].flatMap(container => {
-        const isBroken =
-          container.querySelector('.slidev-layout') === null &&
-          /An error occurred on this slide|Failed to fetch this slide/.test(container.textContent ?? '')
-        return isBroken ? [Number.parseInt(container.id)] : []
-      }),
+    printed => Array.from(document.querySelectorAll(`${printed}:has(.slide-error)`), ({ id }) => Number.parseInt(id)),
     SLIDEV_SELECTORS.printed,
   )
 }

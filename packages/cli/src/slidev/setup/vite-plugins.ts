@@ -17,7 +17,7 @@ import { createFirstSlidePlugins } from '../first-slide-plugins.ts'
 import { createGuardPlugin } from '../guard/plugin.ts'
 import { createServedFilesPlugin } from '../guard/served-files.ts'
 import { createHoldExportPlugin } from '../hold-export.ts'
-import { createIconLicensePlugin } from '../icon-license-plugin.ts'
+import { createAssetLicensesPlugin } from '../asset-licenses-plugin.ts'
 import { createImportComponentsPlugin } from '../import-components.ts'
 import { createInvalidateSlidesPlugin } from '../invalidate-slides.ts'
 import { createLinkComponentPlugin } from '../link-component.ts'
@@ -48,12 +48,12 @@ import { createWindowSyncPlugin } from '../window-sync.ts'
 import { createYamlMessagesPlugin } from '../yaml-messages-plugin.ts'
 
 /**
- * Registers the folder of layouts, styles and global layers as a Slidev root. It can't be listed as an addon, because
+ * Registers a folder of layouts, styles or global layers as a Slidev root. It can't be listed as an addon, because
  * Slidev has no portable path for an addon's addon.
  */
-function addClientRoot({ roots }: ResolvedSlidevOptions): void {
+function addClientRoot({ roots }: ResolvedSlidevOptions, name: string): void {
   // Slidev's roots have forward slashes on Windows too.
-  const folder = normalizePath(resolveProjectPath('packages/client/src/slidev'))
+  const folder = normalizePath(resolveProjectPath(`packages/client/src/${name}`))
   const podium = roots.findIndex(root => relative(root, projectRoot) === '')
   if (!roots.includes(folder)) roots.splice(Math.max(0, podium), 0, folder)
 }
@@ -97,19 +97,21 @@ async function createPlugins(options: ResolvedSlidevOptions): Promise<PluginOpti
     createStripPrismStylesPlugin(),
     createStripLocalPathsPlugin(options),
     createBrandingPlugin(options),
-    createPatchPlugin('title-font'),
     createSubsetFontsPlugin(() => [
       ...options.data.slides.map(({ source }) => source.raw),
       ...readStubTargets(options.userRoot),
       ...readDeckDrawings(options),
     ]),
-    createIconLicensePlugin(),
+    createAssetLicensesPlugin(),
     createHoldExportPlugin(options),
     await createStaleDeckPlugin(options),
   ]
 }
 
 export default defineVitePluginsSetup(options => {
-  addClientRoot(options)
+  // Presenters use Slidev's controls, so the dev server doesn't load those for readers.
+  if (options.mode !== 'dev') addClientRoot(options, 'slide-viewer')
+  addClientRoot(options, 'slidev')
+
   return createPlugins(options)
 })

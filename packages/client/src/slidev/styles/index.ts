@@ -1,8 +1,7 @@
 import '@fontsource-variable/inter/opsz.css'
 import '@fontsource-variable/inter/opsz-italic.css'
 import '@fontsource-variable/jetbrains-mono/wght.css'
-import '@fontsource-variable/newsreader/opsz.css'
-import '@fontsource-variable/newsreader/opsz-italic.css'
+import '../../styles/fonts/newsreader.css'
 import '../../styles/all.css'
 // The dev server removes this line and joins the files: see createJoinLayoutStylesPlugin.
 import './layouts.ts'

@@ -142,8 +142,11 @@ function renderPassage(passage: PagePassage, asked: NumberedQuestion | undefined
   return `<section class="${kind}-passage asking"${lang}>${heading}${above}${lines}${below}</section>`
 }
 
-/** Renders the handout: text and pictures, space to write, and answers and the glossary at the end. */
-export function renderHandout(reading: ReadingView, context: PageContext, paper: PaperSize): string {
+/**
+ * Renders the handout: text and pictures, space to write, and answers and the glossary at the end. Its pages fit on each
+ * of the papers.
+ */
+export function renderHandout(reading: ReadingView, context: PageContext, ...papers: PaperSize[]): string {
   const { translate, cover, brandingCss: look = '', glossary = [] } = context
   const { title, meta, language } = reading
   const passages = getPagePassages(reading)
@@ -169,10 +172,11 @@ export function renderHandout(reading: ReadingView, context: PageContext, paper:
         `<li><a href="#${escapeHtml(id)}"><span>${escapeHtml(title)}</span> <span data-page="${escapeHtml(id)}">0</span></a></li>`,
     )
     .join('')
-  const { width, height } = PAPER_SIZES[paper]
+  const width = Math.min(...papers.map(paper => PAPER_SIZES[paper].width))
+  const height = Math.min(...papers.map(paper => PAPER_SIZES[paper].height))
   const isLong = reading.words > LONG_ARTICLE_WORDS
   return `<!DOCTYPE html>
-<html lang="${language}" data-paper="${paper}">
+<html lang="${language}">
 <head>
 <meta charset="utf-8">
 <title>${escapeHtml(title)}</title>
@@ -185,7 +189,7 @@ body { width: ${width - 36}mm }
 ${look}
 </style>
 </head>
-<body class="paper">
+<body class="paper" hidden>
 <header${isLong ? ' class="alone"' : ''}>
 ${cover?.replace('aria-hidden="true"', () => `role="img" aria-label="${formatMessage('cover')}"`) ?? ''}
 <h1>${escapeHtml(title)}</h1>

@@ -1,3 +1,4 @@
+import type { PDFDocument } from 'pdf-lib'
 import type { Page } from 'playwright-core'
 import type { PaperSize } from './handout.ts'
 import type { DeckReading } from './prepare-from-deck.ts'
@@ -9,9 +10,10 @@ import { withPage } from '../browser/shared-browser.ts'
 import { proxyPageRequests } from '../browser/survive-network-change.ts'
 import { withPrintTimeout } from '../browser/timeout.ts'
 import { addAltTexts } from '../export/pdf/add-alt-texts.ts'
-import { setPdfCreator } from '../export/pdf/creator-metadata.ts'
+import { loadPdf, saveGeneratedPdf } from '../export/pdf/creator-metadata.ts'
 import { replaceImagesWithStills } from '../export/pdf/image-stills.ts'
 import { measurePageFill } from '../export/pdf/measure-page-fill.ts'
+import { preloadPdfLibraries } from '../export/pdf/preload-pdf-libraries.ts'
 import { findDestinationPages } from '../export/pdf/read-pdf.ts'
 import { replaceVariableFonts } from '../export/pdf/replace-variable-fonts.ts'
 import { resolveLessonLinks } from '../export/pdf/resolve-lesson-links.ts'
@@ -19,9 +21,10 @@ import { replaceVideosWithStills } from '../export/pdf/video-stills.ts'
 import { writeAtomically } from '../safe-write/atomic-write.ts'
 import { withTemporaryFolder } from '../safe-write/temporary-folder.ts'
 import { serveFolder } from '../site/serve-folder.ts'
-import { renderHandout } from './handout.ts'
+import { PAPER_SIZES, renderHandout } from './handout.ts'
 import { writeClient } from './write-client.ts'
 
+const POINTS_PER_MM = 72 / 25.4
 /** In points. Must match `@page` in handout.ts. */
 const MARGINS = { top: 34, bottom: 45 }
 /**
@@ -70,69 +73,100 @@ function loadLazyImages(page: Page): Promise<void> {
   })
 }
 
-/** Prints the open page. If it refers to page numbers, a first pass determines them. */
+/** Empties the frames of the pictures, which take most of a print's time, or restores them. */
+async function setDraft(page: Page, isDraft: boolean): Promise<void> {
+  await page.evaluate(isDraft => document.documentElement.classList.toggle('draft', isDraft), isDraft)
+}
+
+function fillInPageNumbers(page: Page, numbers: Record<string, number>): Promise<void> {
+  return page.evaluate(numbers => {
+    for (const link of document.querySelectorAll<HTMLElement>('[data-page]'))
+      link.textContent = String(numbers[link.dataset.page!] ?? '')
+  }, numbers)
+}
+
+/** Prints the open page. If it refers to page numbers, a draft determines them. */
 async function printPage(page: Page): Promise<Uint8Array> {
   await loadLazyImages(page)
   await replaceVideosWithStills(page)
   await replaceImagesWithStills(page)
   await addAltTexts(page)
-  await replaceVariableFonts(page)
-  const print = () =>
-    withPrintTimeout(page.pdf({ tagged: true, outline: true, preferCSSPageSize: true, printBackground: true }))
-  const names = await page.$$eval('[data-page]', links => links.map(link => (link as HTMLElement).dataset.page!))
-  const isLong = (await page.evaluate(() => document.body.scrollHeight)) > MAX_TIGHTENED_HEIGHT
-  if (isLong && names.length === 0) return print()
 
-  // A draft that only gives the page numbers needs no tags.
-  const printed = isLong
-    ? await withPrintTimeout(page.pdf({ preferCSSPageSize: true }))
-    : await printWithFewestShortPages(page, print)
-  if (names.length === 0) return printed
-  await page.evaluate(
-    numbers =>
-      document
-        .querySelectorAll<HTMLElement>('[data-page]')
-        .forEach(link => (link.textContent = String(numbers[link.dataset.page!] ?? ''))),
-    await findDestinationPages(printed, names),
-  )
-  return print()
+  const names = await page.$$eval('[data-page]', links => links.map(link => (link as HTMLElement).dataset.page!))
+  const needsDraft = names.length > 0
+  const isLong = (await page.evaluate(() => document.body.scrollHeight)) > MAX_TIGHTENED_HEIGHT
+  // A short handout's draft keeps its pictures, whose text shows how full a page is.
+  await replaceVariableFonts(page, () => setDraft(page, needsDraft && isLong))
+
+  const printDraft = () => withPrintTimeout(page.pdf({ preferCSSPageSize: true }))
+  const printTagged = () =>
+    withPrintTimeout(page.pdf({ tagged: true, outline: true, preferCSSPageSize: true, printBackground: true }))
+  const print = needsDraft ? printDraft : printTagged
+  preloadPdfLibraries()
+  const printed = await (isLong ? print() : printWithFewestShortPages(page, print))
+  if (!needsDraft) return printed
+
+  await fillInPageNumbers(page, await findDestinationPages(printed, names))
+  await setDraft(page, false)
+  return printTagged()
 }
 
-/** Writes one HTML page per paper size, and the files that they load. */
-async function writeHandoutPages(prepared: DeckReading, sizes: PaperSize[], folder: string): Promise<void> {
-  const pages = sizes.map(paper => renderHandout(prepared.reading, prepared.context, paper))
-  await Promise.all(sizes.map((paper, index) => writeFile(join(folder, `${paper}.html`), pages[index]!)))
-  await writeClient(folder, 'paper', pages[0]!)
+/** Writes the page, and the files that it loads. */
+async function writeHandoutPage(prepared: DeckReading, papers: PaperSize[], folder: string): Promise<void> {
+  const html = renderHandout(prepared.reading, prepared.context, ...papers)
+  await writeFile(join(folder, 'index.html'), html)
+  await writeClient(folder, 'paper', html)
   for (const [name, bytes] of prepared.files) {
     await mkdir(dirname(join(folder, name)), { recursive: true })
     await writeFile(join(folder, name), bytes)
   }
 }
 
-/**
- * Exports the handout as a tagged PDF with an outline.
- * @param prepared the article
- * @param outputs the PDF path for each paper size
- */
-export async function printHandout(prepared: DeckReading, outputs: Partial<Record<PaperSize, string>>): Promise<void> {
-  const sizes = Object.keys(outputs) as PaperSize[]
-  await withTemporaryFolder(tmpdir(), async folder => {
-    await writeHandoutPages(prepared, sizes, folder)
+/** Prints one layout that fits on each of the papers. */
+function printLayout(prepared: DeckReading, papers: PaperSize[]): Promise<Uint8Array> {
+  return withTemporaryFolder(tmpdir(), async folder => {
+    await writeHandoutPage(prepared, papers, folder)
     await using server = await serveFolder(folder)
-    await withPage({ reducedMotion: 'reduce' }, async page => {
+
+    return await withPage({ reducedMotion: 'reduce' }, async page => {
       // `withIdleTimeout` catches hangs. Playwright's 30 seconds are too few on a busy machine.
       page.setDefaultTimeout(0)
       await proxyPageRequests(page)
       await page.emulateMedia({ media: 'print' })
-      for (const paper of sizes) {
-        await withIdleTimeout(page, async () => {
-          await page.goto(`${server.url}${paper}.html`)
-          await page.waitForSelector('html.arranged', { state: 'attached' })
-        })
-        await resolveLessonLinks(page, prepared.context.address)
-        const pdf = await setPdfCreator(await printPage(page))
-        await writeAtomically(resolve(outputs[paper]!), draft => writeFile(draft, pdf))
-      }
+      await withIdleTimeout(page, async () => {
+        await page.goto(server.url)
+        await page.waitForSelector('html.arranged', { state: 'attached' })
+      })
+
+      await resolveLessonLinks(page, prepared.context.address)
+      return printPage(page)
     })
   })
+}
+
+/** Resizes each page around its centre. The content keeps its coordinates, so links and bookmarks stay valid. */
+function setPaperSize(pdf: PDFDocument, paper: PaperSize): void {
+  const width = PAPER_SIZES[paper].width * POINTS_PER_MM
+  const height = PAPER_SIZES[paper].height * POINTS_PER_MM
+
+  for (const page of pdf.getPages()) {
+    const box = page.getMediaBox()
+    page.setMediaBox(box.x + (box.width - width) / 2, box.y + (box.height - height) / 2, width, height)
+  }
+}
+
+/**
+ * Exports the handout as a tagged PDF with an outline. It is printed once, so all paper sizes have the same pages.
+ * @param prepared the article
+ * @param outputs the PDF path for each paper size
+ */
+export async function printHandout(prepared: DeckReading, outputs: Partial<Record<PaperSize, string>>): Promise<void> {
+  const papers = Object.keys(outputs) as PaperSize[]
+  const pdf = await loadPdf(await printLayout(prepared, papers))
+
+  for (const paper of papers) {
+    setPaperSize(pdf, paper)
+    const bytes = await saveGeneratedPdf(pdf)
+    await writeAtomically(resolve(outputs[paper]!), draft => writeFile(draft, bytes))
+  }
 }

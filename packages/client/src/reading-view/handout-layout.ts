@@ -6,8 +6,7 @@ const DEFAULT_TEXT_SIZE = 20
 const MARGIN = 12
 
 /** Removes the empty bands above and below a frame's content. */
-function cropToContent(svg: SVGSVGElement): void {
-  const content = svg.getBBox()
+function cropToContent(svg: SVGSVGElement, content: DOMRect): void {
   const { x, y, width, height: fullHeight } = svg.viewBox.baseVal
   const top = Math.max(y, content.y - MARGIN)
   const height = Math.min(y + fullHeight, content.y + content.height + MARGIN) - top
@@ -19,19 +18,31 @@ function cropToContent(svg: SVGSVGElement): void {
 
 /** Returns the size of the smallest text as a share of its picture's width. */
 function measureSmallestText(svg: SVGSVGElement): number {
+  const { width } = svg.getBoundingClientRect()
   const sizes = [...svg.querySelectorAll<SVGTextContentElement>('text, tspan')].map(text => {
     const { a = 1, b = 0 } = text.getScreenCTM() ?? {}
-    return (Number.parseFloat(getComputedStyle(text).fontSize) * Math.hypot(a, b)) / svg.getBoundingClientRect().width
+    return (Number.parseFloat(getComputedStyle(text).fontSize) * Math.hypot(a, b)) / width
   })
   return Math.min(DEFAULT_TEXT_SIZE / Number(svg.getAttribute('width')), ...sizes.filter(size => size > 0))
 }
 
-/** Gives all frames of a picture one width. A caption goes beside its frame if that leaves room for it. */
-export function sizeFrames(steps: HTMLElement): void {
-  const frames = [...steps.querySelectorAll<SVGSVGElement>(':scope > figure > svg')]
-  const share = Math.min(...frames.map(measureSmallestText))
-  steps.style.setProperty('--width', `${MIN_TEXT_SIZE / share}px`)
+function measurePicture(picture: HTMLElement) {
+  const frames = [...picture.querySelectorAll<SVGSVGElement>(':scope > figure > svg')]
+  const width = MIN_TEXT_SIZE / Math.min(...frames.map(measureSmallestText))
 
   // A night picture's background fills its box.
-  frames.filter(svg => !svg.matches('.night')).forEach(cropToContent)
+  const crops = frames.filter(svg => !svg.matches('.night')).map(svg => ({ svg, content: svg.getBBox() }))
+
+  return { picture, width, crops }
+}
+
+/** Gives all frames of a picture one width. A caption goes beside its frame if that leaves room for it. */
+export function sizeFrames(): void {
+  // All are measured first, because each measurement after a change costs a layout.
+  const measured = Array.from(document.querySelectorAll<HTMLElement>('.steps'), measurePicture)
+
+  for (const { picture, width, crops } of measured) {
+    picture.style.setProperty('--width', `${width}px`)
+    for (const { svg, content } of crops) cropToContent(svg, content)
+  }
 }

@@ -10,7 +10,9 @@ import '../styles/drawing.css'
 import './shared.css'
 import './handout.css'
 
-void document.fonts.ready.then(() => {
-  document.querySelectorAll<HTMLElement>('.steps').forEach(sizeFrames)
+// The body is hidden until now, because each font that arrives would repeat the layout.
+void Promise.allSettled(Array.from(document.fonts, face => face.load())).then(() => {
+  document.body.hidden = false
+  sizeFrames()
   document.documentElement.classList.add('arranged')
 })

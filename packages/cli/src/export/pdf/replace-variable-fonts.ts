@@ -103,7 +103,8 @@ function collectTextStyles(): { faces: FontFaceInfo[]; pens: TextStyle[] } {
       .join('')
     if (own.trim() !== '') mark(element, '', own)
     // A formula has hundreds of elements, and its only generated content is a number in one of KaTeX's static fonts.
-    if (element.parentElement?.closest('.katex')) continue
+    // SVG has none at all.
+    if (element instanceof SVGElement || element.parentElement?.closest('.katex')) continue
     for (const pseudo of ['::before', '::after'] as const) {
       const { content } = getComputedStyle(element, pseudo)
       if (content !== 'none' && content !== 'normal') mark(element, pseudo, content)

@@ -69,10 +69,18 @@ it('times out if the browser opens no page', async () => {
   })
 })
 
-it.each(['Page.crash', 'Browser.crash'] as const)('stops waiting after %s, with one line', async command => {
+const runForever = (page: Page) => page.evaluate(() => new Promise(() => {}))
+const pollForever = (page: Page) => page.waitForFunction(() => false)
+
+it.each([
+  ['Page.crash', runForever],
+  ['Page.crash', pollForever],
+  ['Browser.crash', runForever],
+  ['Browser.crash', pollForever],
+] as const)('stops waiting after %s, with one line (%#)', async (command, wait) => {
   async function crash(page: Page): Promise<void> {
     const session = await page.context().newCDPSession(page)
-    const waiting = page.evaluate(() => new Promise(() => {}))
+    const waiting = wait(page)
     session.send(command).catch(() => {})
     await waiting
   }

@@ -46,6 +46,11 @@ function findRenderer(variant: RendererVariant): Promise<string | undefined> {
   return waitInTurn(build).catch(ignoreUnwritableCache)
 }
 
+/** `waitForSelector` would look only twice a second. */
+function waitForRenderer(page: Page): Promise<unknown> {
+  return page.waitForFunction(name => document.documentElement?.hasAttribute(name), STATE_ATTRIBUTE, { polling: 10 })
+}
+
 /** Returns undefined if the deck needs Slidev, or if the renderer can't be cached. */
 async function startPrebuiltSource(entry: string): Promise<PrintSource | undefined> {
   const deck = await createPrintDeck(await readSlides(entry), dirname(entry))
@@ -60,7 +65,7 @@ async function startPrebuiltSource(entry: string): Promise<PrintSource | undefin
     renderer: 'prebuilt',
     errors: [],
     url: query => `${url}?${query}`,
-    waitUntilRendered: page => page.waitForSelector(`html[${STATE_ATTRIBUTE}]`, { state: 'attached' }),
+    waitUntilRendered: waitForRenderer,
     readersUrl: url + READERS_FILE,
     hashInputs: () => hashPrintPage(content),
     [Symbol.asyncDispose]: close,

@@ -1,4 +1,6 @@
 /** What the pages of a site share: links, preferences and progress. */
+export type { ArticleTexts } from './src/site/article-texts.ts'
+export { ARTICLE_TEXTS_META } from './src/site/article-texts.ts'
 export { formatUnitTitle, getExerciseLink, getLinks, getReadingLink, TABS } from './src/site/links.ts'
 export type { View } from './src/site/page-state.ts'
 export { getPageState, HEADER_ID, openResults, resolveSiteUrl, subscribe } from './src/site/page-state.ts'

@@ -15,7 +15,9 @@ import { test } from './fixtures.ts'
 import { waitForSlide } from './geometry.ts'
 import { serveFolder } from './serve.ts'
 
-const ARTICLE = '---\nlang: en\n---\n\n# Ponds\n\n## Frogs\n\nFrogs lay eggs.\n\n## Newts\n\nNewts have tails.\n'
+const ARTICLE =
+  '---\nlang: en\n---\n\n# Ponds\n\n## Frogs\n\nFrogs lay eggs.\n\n## Newts\n\nNewts have tails.\n\n' +
+  '<!-- slide: text -->\n\nA lost one grows back.\n'
 const EARLIER_FILES = ['index.html', 'play/index.html', 'play/share.en.png', 'play/assets/worker-12345678.js']
 
 let folder: string
@@ -105,7 +107,7 @@ it('has the header above its slides, which keeps the place and leaves the keys t
   await page.close()
 })
 
-it('shows a slide that was never opened and the home page, offline', async () => {
+it('shows a slide that was never opened, its text and the home page, offline', async () => {
   const ownServer = await serveFolder(site, '/ponds/')
   const page = await browser.newPage()
   try {
@@ -125,6 +127,8 @@ it('shows a slide that was never opened and the home page, offline', async () =>
   await page.goto(`${ownServer.url}#/newts`)
   await waitForSlide(page)
   expect(await page.locator('#slide-content .slidev-page:visible').textContent()).toContain('tails')
+  await page.locator('.article-button').click()
+  await page.locator('.article-text').getByText('A lost one grows back.').waitFor()
   await page.getByRole('link', { name: 'Home: Ponds' }).click()
   await page.waitForURL(`${ownServer.url}home.html`)
   await page.getByRole('searchbox').fill('tails')

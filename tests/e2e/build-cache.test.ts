@@ -1,15 +1,15 @@
 /** Builds and exports one article again and again. deck-inputs.test.ts tries each kind of edit on its own. */
 import { randomUUID } from 'node:crypto'
-import { readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { globSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { basename, dirname, join, relative } from 'node:path'
 import process from 'node:process'
 import { expect, it } from 'vitest'
-import { hashFiles, listFilesRecursively } from '#base/cache'
+import { hashContent, hashFiles, listFilesRecursively } from '#base/cache'
 import { shareBrowser } from '../../packages/cli/src/browser/shared-browser.ts'
 import { compileArticle } from '../../packages/cli/src/deck/compile.ts'
 import { exportPdf } from '../../packages/cli/src/export/pdf/export-pdf.ts'
 import { readPdfText } from '../../packages/cli/src/export/pdf/read-pdf.ts'
-import { createProject, PODIUM_CLI, runPodium } from '../../packages/cli/test/run-podium.ts'
+import { CLI_CACHE_FOLDER, createProject, PODIUM_CLI, runPodium } from '../../packages/cli/test/run-podium.ts'
 import { sampleCases } from '../../packages/compiler/test/sweep.ts'
 import { runCommand } from './command.ts'
 
@@ -36,6 +36,10 @@ lang: en
 ## Toads
 
 Oldsection is dry.
+
+<!-- slide: text -->
+
+Oldtext has a formula, $n^2$, by Erdős.
 `
 
 function createTalk() {
@@ -57,7 +61,7 @@ async function findWords(paths: string[]): Promise<string[]> {
   for (const file of listFilesRecursively(paths)) {
     const bytes = readFileSync(file)
     const text = file.endsWith('.pdf') ? (await readPdfText(bytes)).join(' ') : bytes.toString()
-    for (const [word] of text.matchAll(/(?:Old|New)(?:note|section|image|snippet|include)/g)) words.add(word)
+    for (const [word] of text.matchAll(/(?:Old|New)(?:note|section|image|snippet|include|text)/g)) words.add(word)
   }
   return [...words].sort()
 }
@@ -74,13 +78,65 @@ it('reuses a site and the exported PDF, and publishes nothing that was edited or
   const firstBuild = hashFiles(listFilesRecursively([site]))
   await podium('build', '--notes')
   expect(hashFiles(listFilesRecursively([site]))).toBe(firstBuild)
-  expect(await findWords([site])).toEqual(['Oldimage', 'Oldinclude', 'Oldnote', 'Oldsection', 'Oldsnippet'])
+  expect(await findWords([site])).toEqual(['Oldimage', 'Oldinclude', 'Oldnote', 'Oldsection', 'Oldsnippet', 'Oldtext'])
 
   for (const name of ['frog.svg', 'count.ts', '_newts.md']) edit(name, 'Old', 'New')
   edit('talk.md', '## Toads\n', '## Toads\n\n<!-- slide: hide -->\n')
   await podium('build')
   await podium('export')
   expect(await findWords([site, join(folder, 'talk.pdf')])).toEqual(['Newimage', 'Newinclude', 'Newsnippet'])
+})
+
+/** Hashes each file of a site. A PDF has the time at which it was printed, so only its text counts. */
+async function describeSite(site: string): Promise<Record<string, string>> {
+  const hashes: Record<string, string> = {}
+  for (const file of listFilesRecursively([site])) {
+    const bytes = readFileSync(file)
+    if (!file.endsWith('.podium-manifest.json'))
+      hashes[relative(site, file)] = hashContent(file.endsWith('.pdf') ? (await readPdfText(bytes)).join() : bytes)
+  }
+  return hashes
+}
+
+it('builds only what an edit changes, and gives the same site as a clean build', async () => {
+  const { folder, article, edit } = createTalk()
+  const site = join(folder, 'talk-site')
+  const listCached = () => globSync(join(CLI_CACHE_FOLDER, `builds/decks/${hashContent(article)}-*/*`))
+
+  /** Returns the steps that ran. */
+  async function build(): Promise<string[]> {
+    const before = listCached()
+    await runCommand(process.execPath, [PODIUM_CLI, 'build', article])
+    const added = listCached().filter(entry => !before.includes(entry))
+    return added.map(entry => basename(dirname(entry)).split('-')[1]!).sort()
+  }
+
+  await build()
+  // No slide has a formula or an ő.
+  const styles = readFileSync(globSync(join(site, 'assets/*.css'))[0]!, 'utf8')
+  expect(styles).toContain('KaTeX_Main')
+  expect(styles).toMatch(/U\+150-151/i)
+
+  edit('talk.md', 'Oldsection', 'Newsection')
+  edit('talk.md', '## Toads\n', '## Toads\n\n<!-- slide: hide start -->\n\nOldsection\n\n<!-- slide: hide end -->\n')
+  expect(await build()).toEqual(['handout', 'pages', 'preview', 'slides'])
+
+  edit('talk.md', 'Oldtext', 'Newtext is\nlonger, and')
+  expect(await build()).toEqual(['handout', 'pages', 'preview'])
+
+  edit('talk.md', 'Oldnote', `Newnote.\n${'Wait for an answer. '.repeat(50)}`)
+  edit('talk.md', '\nOldsection', '\nOldsection\n\nOldnote')
+  expect(await build()).toEqual(['pages'])
+  expect(await findWords([site])).toEqual(['Newsection', 'Newtext', 'Oldimage', 'Oldinclude', 'Oldsnippet'])
+
+  edit('talk.md', 'Newtext is', '<!-- slide: hide start -->Newtext<!-- slide: hide end --> It is')
+  expect(await build()).toEqual(['handout', 'pages', 'preview'])
+  expect(await findWords([site])).not.toContain('Newtext')
+
+  const rebuilt = await describeSite(site)
+  for (const path of [site, ...listCached()]) rmSync(path, { recursive: true })
+  await build()
+  expect(rebuilt).toEqual(await describeSite(site))
 })
 
 it('prints the PDF again after any edit, and for any other option', async () => {

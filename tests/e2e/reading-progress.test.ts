@@ -28,7 +28,7 @@ test.beforeAll(async ({ chromium }) => {
   const compiled = await compileArticle(join(folder, 'health.md'), { outDir: join(folder, 'deck') })
   const deck = { ...compiled, pdf: false, lesson: { name: 'health', folder: 'health/' } }
   const site = { decks: [deck], address: undefined, notes: false, hasPlayground: true }
-  lesson = (await buildReadingView(deck, site, join(folder, 'health'))).contents
+  lesson = await buildReadingView(deck, site, join(folder, 'health'))
   server = await serveFolder(folder, '/course/')
   browser = chromium
 })

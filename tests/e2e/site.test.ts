@@ -129,7 +129,7 @@ describe.each(decksToTest)('the site in $language', ({ language, entry }) => {
     const scripts = await readdir(join(site.folder(), language, 'assets'))
     const written = await Promise.all(
       scripts
-        .filter(name => name.endsWith('.js'))
+        .filter(name => /\.js(?:on)?$/.test(name))
         .map(name => readFile(join(site.folder(), language, 'assets', name), 'utf8')),
     )
     expect(written.some(text => text.includes(excerpt!))).toBe(true)

@@ -3,7 +3,7 @@ import { parseSync } from '@slidev/parser'
 import { describe, expect, it } from 'vitest'
 import { compile } from '#compiler'
 import config from '../../deck.config.ts'
-import { renderArticlePassages } from '../../packages/cli/src/slidev/import-article-text.ts'
+import { renderArticlePassages } from '../../packages/cli/src/slidev/render-article-passages.ts'
 import { readSlides } from '../../packages/cli/src/slidev/restore-deck.ts'
 
 /** Returns the article text that the site shows next to slide "A". */

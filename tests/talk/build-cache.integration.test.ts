@@ -4,11 +4,12 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { expect, it } from 'vitest'
 import { resolveProjectPath } from '#base/paths'
-import { createClone } from './create-clone.ts'
+import { createClone, readText } from './create-clone.ts'
 
 const SCRIPT = 'tests/talk/print-build-inputs.ts'
+const EVERYTHING = ['en slides', 'en pages', 'fr slides', 'fr pages']
 
-it('in a clone, builds only the languages that an edit can change', () => {
+it('in a clone, builds only what an edit can change', () => {
   const clone = createClone()
   cpSync(resolveProjectPath(SCRIPT), join(clone, SCRIPT))
   const readKeys = () => JSON.parse(execFileSync(process.execPath, [SCRIPT], { cwd: clone, encoding: 'utf8' }))
@@ -16,7 +17,7 @@ it('in a clone, builds only the languages that an edit can change', () => {
   const listRebuilt = () => {
     const before = keys
     keys = readKeys()
-    return Object.keys(keys).filter(language => keys[language] !== before[language])
+    return Object.keys(keys).filter(step => keys[step] !== before[step])
   }
 
   writeFileSync(join(clone, 'build.log'), 'Done')
@@ -24,21 +25,30 @@ it('in a clone, builds only the languages that an edit can change', () => {
   for (const file of ['dist/index.html', 'site/.podium-manifest.json', 'site/index.html'])
     writeFileSync(join(clone, file), '{}')
   appendFileSync(join(clone, 'talk/article/introducing-kubernetes-architecture.fr.md'), '\nUne phrase de plus.\n')
-  expect(listRebuilt()).toEqual(['fr'])
+  expect(listRebuilt()).toEqual(['fr pages'])
+
+  const deck = join(clone, 'slides.fr.md')
+  const editDeck = (from: string, to: string) => writeFileSync(deck, readText(deck).replace(from, to))
+  appendFileSync(deck, '\n---\n\n# Merci\n')
+  expect(listRebuilt()).toEqual(['fr slides', 'fr pages'])
+
+  editDeck('<!--\n', '<!--\nUne note.\n')
+  editDeck('<article>\n', '<article>\nUn texte.\n')
+  expect(listRebuilt()).toEqual(['fr pages'])
 
   appendFileSync(join(clone, 'snippets/web.yaml'), '# A comment\n')
-  expect(listRebuilt()).toEqual(['en', 'fr'])
+  expect(listRebuilt()).toEqual(EVERYTHING)
 
   for (const file of ['public/.htaccess', 'data.csv']) {
     writeFileSync(join(clone, file), 'New')
-    expect(listRebuilt(), file).toEqual(['en', 'fr'])
+    expect(listRebuilt(), file).toEqual(EVERYTHING)
   }
 
   // Slidev loads this file by its name.
   mkdirSync(join(clone, 'styles'))
   writeFileSync(join(clone, 'styles/index.css'), 'h1 { color: teal }')
   symlinkSync(clone, join(clone, 'styles/loop'), 'junction')
-  appendFileSync(join(clone, 'slides.fr.md'), '\n---\n\n# Merci\n')
-  expect(listRebuilt()).toEqual(['en', 'fr'])
-  expect(keys).toEqual({ en: expect.any(String), fr: null })
+  // With the user's own styles, an edited deck isn't known to be self-contained.
+  expect(listRebuilt()).toEqual(['en slides', 'en pages'])
+  expect(Object.keys(keys)).toEqual(['en slides', 'en pages'])
 })

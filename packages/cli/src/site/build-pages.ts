@@ -1,4 +1,4 @@
-import type { BuiltDeck } from './build-deck-pages.ts'
+import type { BuiltDeck } from './build-deck.ts'
 import type { Site, SiteFolders } from './site.ts'
 import { cp } from 'node:fs/promises'
 import extension from '#extension'

@@ -153,7 +153,7 @@ function withTimeout(promise, delay) {
 
 async function put(cache, key, response) {
   // Some hosts answer a missing file with their home page, and a cached asset is never requested again.
-  const isFallbackPage = /\\.(?:js|css)$/.test(key) && response.headers.get('content-type')?.startsWith('text/html')
+  const isFallbackPage = /\\.(?:js|css|json)$/.test(key) && response.headers.get('content-type')?.startsWith('text/html')
   const isFile = response.ok && [key, key.replace(/\\/$/, '')].includes(keyOf(response.url)) && !isFallbackPage
   if (isFile)
     await cache.put(key, response.redirected ? new Response(response.body, response) : response)

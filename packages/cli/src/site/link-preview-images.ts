@@ -1,4 +1,4 @@
-import { join } from 'node:path'
+import { resolve } from 'node:path'
 import { withPage } from '../browser/shared-browser.ts'
 import { proxyPageRequests } from '../browser/survive-network-change.ts'
 import { replaceImagesWithStills } from '../export/pdf/image-stills.ts'
@@ -7,7 +7,7 @@ import { serveFolder } from './serve-folder.ts'
 interface PreviewImageOptions {
   /** The page, relative to the folder. */
   path: string
-  /** The PNG to write, relative to the folder. */
+  /** The PNG to write, absolute or relative to the folder. */
   image: string
   language: string
   /** Matches an element that appears once the page is ready. */
@@ -36,7 +36,7 @@ export async function writePreviewImage(
       await page.evaluate(() => document.documentElement.classList.add('no-site-header'))
       if (readySelector) await page.locator(readySelector).waitFor()
       await replaceImagesWithStills(page, { isViewportOnly: true })
-      await page.screenshot({ path: join(folder, image) })
+      await page.screenshot({ path: resolve(folder, image) })
     },
   )
 }

@@ -85,6 +85,11 @@ function readTalkCaptions(tags: CaptionedTag[], id: string): string[] | undefine
   return tags.find(tag => tag.id === id)?.readCaptions()
 }
 
+/** Lists all the captions that a deck in this language can borrow. */
+export function listTalkCaptions(language: string): [id: string, captions: string[] | undefined][] {
+  return listCaptionedTags(language).map(({ id, readCaptions }) => [id, readCaptions()])
+}
+
 /** Returns the talk's captions for a component with these props. */
 export function findTalkCaptions(name: string, props: object, language: string): string[] | undefined {
   const tags = listCaptionedTags(language)

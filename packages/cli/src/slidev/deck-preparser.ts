@@ -2,9 +2,10 @@ import type { SlidevPreparserExtension } from '@slidev/types'
 import { borrowCaptions } from './borrow-captions.ts'
 import { ignoreAddonMentions } from './optional-addons.ts'
 import { restoreDeck } from './restore-deck.ts'
+import { stripNotes } from './strip-notes.ts'
 
 /** Completes a deck while Slidev parses it. */
-export function createDeckPreparser(path: string): SlidevPreparserExtension {
+export function createDeckPreparser(path: string, { withoutNotes = false } = {}): SlidevPreparserExtension {
   let deckLanguage: string | undefined
   return {
     name: 'podium:deck',
@@ -13,7 +14,8 @@ export function createDeckPreparser(path: string): SlidevPreparserExtension {
 
       const text = lines.join('\n')
       const restored = await restoreDeck(text, path)
-      if (restored !== text) lines.splice(0, lines.length, ...restored.split('\n'))
+      const completed = withoutNotes ? stripNotes(restored, path) : restored
+      if (completed !== text) lines.splice(0, lines.length, ...completed.split('\n'))
     },
     async transformSlide(content, frontmatter) {
       const isHeadmatter = deckLanguage === undefined

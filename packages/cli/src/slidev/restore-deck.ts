@@ -58,14 +58,19 @@ function extractArticleRanges(note: string): { note: string; ranges: [number, nu
   return { note: lines.join('\n'), ranges }
 }
 
+/** Writes a slide whose front matter Slidev reads back unchanged. */
+export function formatSlide(frontmatter: Record<string, unknown>, body: string): string {
+  const lines = Object.entries(frontmatter)
+    .filter(([, value]) => value !== undefined)
+    .map(([key, value]) => `${JSON.stringify(key)}: ${JSON.stringify(value)}`.replaceAll('--', '\\u002d\\u002d'))
+  return `---\n${lines.join('\n') || '{}'}\n---\n\n${body}\n`
+}
+
 function restoreSlide({ frontmatter, title, content, note: written }: SourceSlideInfo, time: string): string {
   const isImport = 'src' in frontmatter
   const { note, ranges } = extractArticleRanges(isImport ? '' : [time, written].filter(Boolean).join('\n\n'))
-  const lines = Object.entries({ title, ...frontmatter, articleNotes: ranges.length > 0 ? ranges : undefined })
-    .filter(([, value]) => value !== undefined)
-    .map(([key, value]) => `${JSON.stringify(key)}: ${JSON.stringify(value)}`.replaceAll('--', '\\u002d\\u002d'))
   const body = note ? `${content}\n\n<!--\n${note}\n-->` : content
-  return lines.length > 0 ? `---\n${lines.join('\n')}\n---\n\n${body}\n` : `---\n\n${body}\n`
+  return formatSlide({ title, ...frontmatter, articleNotes: ranges.length > 0 ? ranges : undefined }, body)
 }
 
 /** Returns no times if the deck has none. A hidden slide takes no time. */
@@ -121,7 +126,7 @@ export async function restoreDeck(text: string, path: string): Promise<string> {
   return slides.map((slide, at) => restoreSlide(slide, times[at]!)).join('\n')
 }
 
-async function readRestored(path: string): Promise<string> {
+export async function readRestored(path: string): Promise<string> {
   return restoreDeck(readUtf8File(path), path)
 }
 

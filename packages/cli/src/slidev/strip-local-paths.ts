@@ -11,7 +11,7 @@ function removeAddonPaths({ config, slides: [first] }: ResolvedSlidevOptions['da
   config.addons = []
   if (!first) return
   delete first.frontmatter.addons
-  first.frontmatterRaw = first.frontmatterRaw?.replace(/^(?:addons: \[|#).*\n/gm, '')
+  delete first.frontmatterRaw
 }
 
 /** Keeps the paths of the author's machine, which often include a user name, out of a built site. */

@@ -88,7 +88,7 @@ describe('the lessons of a folder', () => {
       'counter.slide.md': "<script setup>\nimport Counter from './Counter.vue'\n</script>\n\n<Counter />\n",
       'Counter.vue': '<template>1</template>\n',
     })
-    expect(decks.map(hasKnownInputs)).toEqual([true, false])
+    expect(await Promise.all(decks.map(hasKnownInputs))).toEqual([true, false])
   })
 
   it('keep the order of the command line, which may come from a shell pattern', async () => {

@@ -45,7 +45,7 @@ it('loads the files of a root, and keeps its lesson out of the cache', async () 
   const deck = await compile()
   expect(listStubNames()).toEqual(STUBS)
   expect(readStubTargets(getOutDir())).toEqual(['badge', 'layout', 'style', 'top'])
-  expect(hasKnownInputs(deck)).toBe(false)
+  expect(await hasKnownInputs(deck)).toBe(false)
 })
 
 it.each<[string, Record<string, string>]>([

@@ -8,7 +8,7 @@ import { compileArticle } from '../../src/deck/compile.ts'
 import { finishPdf } from '../../src/export/pdf/finish-pdf.ts'
 import { createLessonContents } from '../../src/reading-view/lesson-contents.ts'
 import { prepareDeckReading } from '../../src/reading-view/prepare-from-deck.ts'
-import { resolvePdfPages } from '../../src/reading-view/resolve-pdf-pages.ts'
+import { readPageSlides, resolvePdfPages } from '../../src/reading-view/resolve-pdf-pages.ts'
 
 const LONG = 'The bees fly out in the morning and come back at night. '.repeat(5)
 
@@ -104,5 +104,6 @@ it('finds a chapter’s page in a PDF where a slide has several', async () => {
   const pages = slides.map(slide => ({ slide, title: 'Slide', isChapter: false }))
   const file = join(contents.path, 'slides.pdf')
   await writeFile(file, await finishPdf(await pdf.save(), pages, {}))
-  expect((await resolvePdfPages(contents, file)).chapters.map(({ pdfPage }) => pdfPage)).toEqual([2, 5])
+  const { chapters } = resolvePdfPages(contents, await readPageSlides(file))
+  expect(chapters.map(({ pdfPage }) => pdfPage)).toEqual([2, 5])
 })

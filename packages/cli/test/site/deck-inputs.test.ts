@@ -1,11 +1,12 @@
 // @module-tag slow
+import type { DeckInputs } from '../../src/site/deck-inputs.ts'
 import type { Site } from '../../src/site/site.ts'
-import { mkdirSync, readFileSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs'
+import { readFileSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
 import { expect, it } from 'vitest'
 import { compileArticle } from '../../src/deck/compile.ts'
-import { copyCachedDeck } from '../../src/site/cached-deck.ts'
-import { hasKnownInputs } from '../../src/site/deck-inputs.ts'
+import { hasKnownInputs, readDeckInputs } from '../../src/site/deck-inputs.ts'
 import { createProject } from '../run-podium.ts'
 
 const FILES = {
@@ -35,17 +36,26 @@ Get [the data](data.csv).
 ## Toads
 
 Toads are dry.
+
+<!-- note: Ask about warts. -->
+
+<!-- slide: text -->
+
+They walk more than they hop.
 `,
   'frog.svg':
     '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 40 20"><rect width="9" height="9" fill="green"/></svg>',
   'count.ts': 'const frogs = 3\n',
   '_newts.md': 'Newts are smooth.\n',
   'data.csv': 'frogs,3\n',
-  'pod.slide.md': '# Pod\n\n<SchedulerDecision pod="./pod.yaml" />\n\n---\n\n<<< ./own.ts\n',
+  'pod.slide.md':
+    '# Pod\n\n<SchedulerDecision pod="./pod.yaml" />\n\n<!-- Point at the node. -->\n\n---\n\n<<< ./own.ts\n',
   'own.ts': 'const newts = 2\n',
   'pod.yaml': 'apiVersion: v1\nkind: Pod\nmetadata: { name: pond }\nspec:\n  containers: [{ name: a, image: nginx }]\n',
   'unused.md': 'Not included.\n',
 }
+
+const BOTH = ['slides', 'pages'] as const
 
 function createTalk(files = {}, input = 'talk.md') {
   const folder = createProject({ ...FILES, ...files })
@@ -54,20 +64,18 @@ function createTalk(files = {}, input = 'talk.md') {
   // Each command compiles into a new temporary folder.
   const compile = () => compileArticle(join(folder, input), { outDir: join(createProject(), 'deck') })
 
-  async function isBuilt(options: Partial<Site> = {}) {
+  let previous: DeckInputs | undefined
+
+  /** Lists the steps whose inputs have changed since the last call. */
+  async function listRebuilt(options: Partial<Site> = {}) {
     const deck = await compile()
-    expect(hasKnownInputs(deck)).toBe(true)
     const site = { decks: [deck], address: undefined, notes: false, hasPlayground: false, ...options }
-    const out = createProject()
-    let hasRun = false
-    await copyCachedDeck(deck, site, { slides: out, pages: out }, async (_deck, _site, { slides }) => {
-      hasRun = true
-      mkdirSync(slides)
-      return {}
-    })
-    return hasRun
+    const before = previous
+    const now = (await readDeckInputs(deck, site))!
+    previous = now
+    return BOTH.filter(step => !isDeepStrictEqual(before?.[step], now[step]))
   }
-  return { folder, edit, compile, isBuilt }
+  return { folder, edit, compile, listRebuilt }
 }
 
 it.each([
@@ -80,20 +88,41 @@ it.each([
   ['a hide marker', 'talk.md', '## Toads\n', '## Toads\n<!-- slide: hide -->\n'],
   ['a hide marker in an include', '_newts.md', 'smooth', '<!-- slide: hide start -->smooth<!-- slide: hide end -->'],
 ])('builds a deck again after an edit of %s', async (_, name, from, to) => {
-  const { edit, isBuilt } = createTalk()
-  await isBuilt()
+  const { edit, listRebuilt } = createTalk()
+  await listRebuilt()
   edit('unused.md', 'Not', 'Never')
-  expect(await isBuilt()).toBe(false)
+  expect(await listRebuilt()).toEqual([])
 
   edit(name, from, to)
-  expect(await isBuilt()).toBe(true)
+  expect(await listRebuilt()).toEqual(BOTH)
+})
+
+it.each([
+  ['text that is on no slide', 'talk.md', 'They walk', 'Toads are slow.\n\n<!-- slide: text -->\n\nThey walk'],
+  ['a note', 'talk.md', 'warts', `warts.\n${'Then wait for an answer. '.repeat(60)}`],
+  ["a custom slide's note", 'pod.slide.md', 'node', 'pod'],
+  ['the lines above a slide', 'talk.md', '# Ponds', '\n\n# Ponds'],
+])('keeps the slides after an edit of %s, unless they have notes', async (_, name, from, to) => {
+  for (const notes of [false, true]) {
+    const { edit, listRebuilt } = createTalk()
+    await listRebuilt({ notes })
+    edit(name, from, to)
+    expect(await listRebuilt({ notes })).toEqual(notes ? BOTH : ['pages'])
+  }
+})
+
+it("builds the slides again after an edit of a scene block's manifest", async () => {
+  const { edit, listRebuilt } = createTalk({ 'talk.md': '# A\n\n## B\n\n```scene\nkubectl apply -f pod.yaml\n```\n' })
+  await listRebuilt()
+  edit('pod.yaml', 'pond', 'lake')
+  expect(await listRebuilt()).toEqual(BOTH)
 })
 
 it.each([
   ["a scene block's manifest", '```scene\nkubectl apply -f pod.yaml\n```', 'pod.yaml'],
   ['a recording', '<!-- slide: recording pond.story -->', 'pond.story'],
-])('builds an outline again after an edit of %s that only its article shows', async (_, scene, name) => {
-  const { edit, isBuilt } = createTalk(
+])('builds an outline’s pages again after an edit of %s that only its article shows', async (_, scene, name) => {
+  const { edit, listRebuilt } = createTalk(
     {
       'talk.outline.md': '---\nsource: article.md\npublishSource: true\n---\n\n## Frogs\n\nFrogs are green.\n',
       'article.md': `# Ponds\n\n## Frogs\n\nFrogs are green.\n\n## Pods\n\n${scene}\n`,
@@ -101,28 +130,28 @@ it.each([
     },
     'talk.outline.md',
   )
-  await isBuilt()
-  expect(await isBuilt()).toBe(false)
+  await listRebuilt()
+  expect(await listRebuilt()).toEqual([])
 
   edit(name, 'pond', 'lake')
-  expect(await isBuilt()).toBe(true)
+  expect(await listRebuilt()).toContain('pages')
 })
 
 it("builds a deck that refers to files which can't be read", async () => {
   const names = ['demo.mp4', 'frog.svg/small.svg', 'loop.png', `${'long'.repeat(70)}.png`, 'a%00.png']
-  const { folder, isBuilt } = createTalk({
+  const { folder, listRebuilt } = createTalk({
     'talk.md': `# Ponds\n\n## Frogs\n\n${names.map(name => `![A frog](${name})`).join('\n\n')}\n`,
     'demo.mp4': '',
   })
   truncateSync(join(folder, 'demo.mp4'), 2.2e9)
   symlinkSync('loop.png', join(folder, 'loop.png'), 'junction')
 
-  expect(await isBuilt()).toBe(true)
-  expect(await isBuilt()).toBe(false)
+  expect(await listRebuilt()).toEqual(BOTH)
+  expect(await listRebuilt()).toEqual([])
 })
 
 it('has a separate build for each option', async () => {
-  const { compile, isBuilt } = createTalk()
+  const { compile, listRebuilt } = createTalk()
   const deck = await compile()
   const translated = { decks: [deck, { ...deck, language: 'fr' }] }
   for (const options of [
@@ -133,8 +162,8 @@ it('has a separate build for each option', async () => {
     { course: [{ language: 'en', title: 'Ponds' }] },
     translated,
   ]) {
-    expect(await isBuilt(options), JSON.stringify(Object.keys(options))).toBe(true)
-    expect(await isBuilt(options)).toBe(false)
+    expect(await listRebuilt(options), JSON.stringify(Object.keys(options))).toEqual(BOTH)
+    expect(await listRebuilt(options)).toEqual([])
   }
 })
 
@@ -144,13 +173,18 @@ it.each([
   ["import { Chart } from 'chart.js'", false],
 ])('knows all inputs of a custom slide with "%s": %s', async (line, expected) => {
   const { compile } = createTalk({ 'pod.slide.md': `<script setup>\n${line}\n</script>\n\n# Pod\n` })
-  expect(hasKnownInputs(await compile())).toBe(expected)
+  expect(await hasKnownInputs(await compile())).toBe(expected)
 })
 
-it("doesn't know the inputs of a deck that was edited by hand", async () => {
-  const deck = await createTalk().compile()
-  writeFileSync(deck.entry, `${readFileSync(deck.entry, 'utf8')}\n---\n\n<<< ../count.ts\n`)
-  expect(hasKnownInputs(deck)).toBe(false)
+it.each([
+  ['# Mine', true],
+  ['<<< ../count.ts', false],
+  ['![A frog](../frog.svg)', false],
+  ['<SchedulerDecision pod="../pod.yaml" />', false],
+])('knows all inputs of a deck to which %s was added by hand: %s', async (line, expected) => {
+  const deck = await createTalk({ 'talk.md': '# Ponds\n\n## Frogs\n\nFrogs are green.\n' }).compile()
+  writeFileSync(deck.entry, `${readFileSync(deck.entry, 'utf8')}\n---\n\n${line}\n`)
+  expect(await hasKnownInputs(deck)).toBe(expected)
 })
 
 it.each<Record<string, string | string[]>>([{ theme: './my-theme' }, { addons: ['my-addon'] }])(
@@ -158,17 +192,17 @@ it.each<Record<string, string | string[]>>([{ theme: './my-theme' }, { addons: [
   async headmatter => {
     const deck = await createTalk().compile()
     expect(
-      hasKnownInputs({ ...deck, config: { article: 'talk.md', language: 'en', output: 'a.md', headmatter } }),
+      await hasKnownInputs({ ...deck, config: { article: 'talk.md', language: 'en', output: 'a.md', headmatter } }),
     ).toBe(false)
   },
 )
 
 it('caches a watch until its manifest changes, although its frames and its text have the word "from"', async () => {
   const watch = `<EtcdWatch :watchers="[{ name: 'audit' }]" :files="['./pod.yaml']" :writes="['kubectl apply -f pod.yaml']" />`
-  const { edit, isBuilt } = createTalk({ 'pod.slide.md': `# Events from "etcd"\n\n${watch}\n` })
-  await isBuilt()
-  expect(await isBuilt()).toBe(false)
+  const { edit, listRebuilt } = createTalk({ 'pod.slide.md': `# Events from "etcd"\n\n${watch}\n` })
+  await listRebuilt()
+  expect(await listRebuilt()).toEqual([])
 
   edit('pod.yaml', 'pond', 'lake')
-  expect(await isBuilt()).toBe(true)
+  expect(await listRebuilt()).toEqual(BOTH)
 })

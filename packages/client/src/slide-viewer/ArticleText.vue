@@ -4,8 +4,8 @@ import { useNav } from '@slidev/client'
 import { computed, onMounted, onUnmounted, ref, watch } from 'vue'
 import { getShortcutKey } from '../shared/shortcut-keys.ts'
 import { useMessages } from '../slide/useMessages.ts'
-import { articleTexts } from './article-texts.ts'
 import { currentSectionId } from './sync-site-header.ts'
+import { useArticleTexts } from './useArticleTexts.ts'
 import { useSwipes } from './useSwipes.ts'
 
 /**
@@ -23,8 +23,9 @@ const anchor = computed(() => {
   const { cites, routeAlias } = frontmatter.value
   return (cites as string[] | undefined)?.[0] ?? currentSectionId.value ?? routeAlias ?? ''
 })
-const text = computed(() => articleTexts.get(currentSlideNo.value))
-const isAvailable = computed(() => isPlaying.value && !isPrintMode.value && articleTexts.size > 0)
+const { hasTexts, texts, load } = useArticleTexts()
+const text = computed(() => texts.value[currentSlideNo.value])
+const isAvailable = computed(() => isPlaying.value && !isPrintMode.value && hasTexts)
 
 const isRevealed = ref(false)
 watch(currentSlideNo, () => (isRevealed.value = false))
@@ -49,6 +50,14 @@ watch(isBeside, now => {
   }
 })
 
+/** Where the text is below the slide, as in the style sheet. */
+const portraitPhone = matchMedia('(orientation: portrait) and (max-width: 600px)')
+
+function loadIfShown() {
+  if (isAvailable.value && (isBeside.value || portraitPhone.matches)) void load()
+}
+watch([isAvailable, isBeside, currentSlideNo], loadIfShown, { immediate: true })
+
 function handleKeydown(event: KeyboardEvent) {
   const isTyping = (event.target as Element).closest?.('input, textarea, select, [contenteditable]')
   if (getShortcutKey(event) === 'r' && !isTyping) isBeside.value = !isBeside.value
@@ -60,8 +69,12 @@ onMounted(() => {
     // Storage is blocked, so the choice lasts only for this page.
   }
   addEventListener('keydown', handleKeydown)
+  portraitPhone.addEventListener('change', loadIfShown)
 })
-onUnmounted(() => removeEventListener('keydown', handleKeydown))
+onUnmounted(() => {
+  removeEventListener('keydown', handleKeydown)
+  portraitPhone.removeEventListener('change', loadIfShown)
+})
 </script>
 
 <template>

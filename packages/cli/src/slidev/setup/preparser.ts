@@ -36,11 +36,14 @@ export default definePreparserSetup(async ({ filepath, headmatter, mode }) => {
     const executablePath = findChromium()
     overrides.export = { timeout: EXPORT_TIMEOUT_MS, ...(executablePath ? { executablePath } : {}) }
   }
-  if (mode === 'build' && process.env.VITE_PODIUM_READERS) overrides.presenter = 'dev'
+  const withoutNotes = mode === 'build' && Boolean(process.env.VITE_PODIUM_READERS)
+  if (withoutNotes) overrides.presenter = 'dev'
+  // Slidev adds KaTeX's styles only if the deck has a formula or this key.
+  if (mode === 'build' && process.env.PODIUM_TEXT_FORMULAS) overrides.katex = headmatter.katex ?? true
   if (mode === 'build' && process.env.VITE_PODIUM_PDF) overrides.download = process.env.VITE_PODIUM_PDF
   let isHeadmatter = true
   return [
-    createDeckPreparser(filepath),
+    createDeckPreparser(filepath, { withoutNotes }),
     {
       name: 'podium:headmatter',
       async transformSlide(_, frontmatter) {

@@ -3,7 +3,6 @@ import type { SlideScriptGenerator } from '../slide-script-generator.ts'
 import { defineTransformersSetup } from '@slidev/types'
 import extension from '#extension'
 import { importDrawings } from '../drawing-imports.ts'
-import { importArticleText } from '../import-article-text.ts'
 // Enables chemical formulas such as \ce{H2O}. A setup/katex.ts would add KaTeX's fonts to decks without a formula.
 import 'katex/contrib/mhchem'
 
@@ -22,7 +21,7 @@ function injectImports(context: MarkdownTransformContext, generators: SlideScrip
 
 export default defineTransformersSetup(async () => {
   const { markdownTransformers = [], scriptGenerators = [] } = (await extension.loadSlidev?.()) ?? {}
-  const generators = [importDrawings, importArticleText, ...scriptGenerators]
+  const generators = [importDrawings, ...scriptGenerators]
   return {
     pre: [...markdownTransformers, context => injectImports(context, generators)],
     // Slidev would turn file names such as README.md into web links.

@@ -1,6 +1,7 @@
 import type { ResolvedSlidevOptions } from '@slidev/types'
 import type { PluginOption } from 'vite'
 import { relative } from 'node:path'
+import process from 'node:process'
 import { defineVitePluginsSetup } from '@slidev/types'
 import { normalizePath } from 'vite'
 import { projectRoot, resolveProjectPath } from '#base/paths'
@@ -99,6 +100,7 @@ async function createPlugins(options: ResolvedSlidevOptions): Promise<PluginOpti
     createBrandingPlugin(options),
     createSubsetFontsPlugin(() => [
       ...options.data.slides.map(({ source }) => source.raw),
+      process.env.PODIUM_TEXT_CHARACTERS ?? '',
       ...readStubTargets(options.userRoot),
       ...readDeckDrawings(options),
     ]),

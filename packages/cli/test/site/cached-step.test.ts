@@ -5,8 +5,10 @@ import process from 'node:process'
 import { afterEach, expect, it, vi } from 'vitest'
 import { hashContent } from '#base/cache'
 import { cacheFolder } from '#base/paths'
+import { compile } from '#compiler'
 import { logWarning } from '../../src/log/log.ts'
-import { copyCachedDeck } from '../../src/site/cached-deck.ts'
+import { runCachedStep } from '../../src/site/cached-step.ts'
+import { readDeckInputs } from '../../src/site/deck-inputs.ts'
 import { createProject } from '../run-podium.ts'
 
 afterEach(() => {
@@ -16,20 +18,22 @@ afterEach(() => {
 
 /** Its build publishes the article as it is at that moment, as the reading view does. */
 function createDeck() {
-  const folder = createProject({ 'a.md': 'Public', 'deck/a.md': '# A' })
+  const folder = createProject({ 'a.md': 'Public', 'deck/a.md': compile('# A', { file: 'a.md' }).text })
   const path = join(folder, 'a.md')
-  const deck = { entry: join(folder, 'deck/a.md'), path, language: 'en' } as SiteDeck
-  const out = { slides: join(folder, 'slides'), pages: join(folder, 'pages') }
+  const deck: SiteDeck = { entry: join(folder, 'deck/a.md'), path, language: 'en', title: 'A', dependencies: [] }
+  const out = join(folder, 'pages')
+
   async function publish(whileBuilding = () => {}) {
+    const { pages, areUnchanged } = (await readDeckInputs(deck, { decks: [deck] } as Site))!
     let isBuilt = false
-    await copyCachedDeck(deck, { decks: [deck] } as Site, out, async (_deck, _site, { slides, pages }) => {
+    async function build(draft: string) {
       isBuilt = true
       whileBuilding()
-      mkdirSync(slides)
-      writeFileSync(join(pages, 'index.html'), readFileSync(path))
-      return {}
-    })
-    return { isBuilt, text: readFileSync(join(out.pages, 'index.html'), 'utf8') }
+      writeFileSync(join(draft, 'index.html'), readFileSync(path))
+    }
+
+    await runCachedStep(deck, { name: 'pages', inputs: pages, areInputsUnchanged: areUnchanged, build }, out)
+    return { isBuilt, text: readFileSync(join(out, 'index.html'), 'utf8') }
   }
   return { folder, path, publish }
 }
@@ -68,14 +72,14 @@ it('repeats a build during which a file was saved and then restored', async () =
 it.skipIf(process.platform === 'win32')('lets no other user read a cached build (needs POSIX modes)', async () => {
   const { path, publish } = createDeck()
   await publish()
-  const entry = join(cacheFolder, 'builds/decks', hashContent(path))
+  const entry = join(cacheFolder, 'builds/decks', `${hashContent(path)}-pages`)
   expect(readdirSync(entry).map(name => statSync(join(entry, name)).mode & 0o077)).toEqual([0])
 })
 
-it.each(['pages/index.html', 'deck.json'])('repeats a build whose %s was deleted from the cache', async file => {
+it.each(['files/index.html', 'step.json'])('repeats a build whose %s was deleted from the cache', async file => {
   const { path, publish } = createDeck()
   await publish()
-  const entry = join(cacheFolder, 'builds/decks', hashContent(path))
+  const entry = join(cacheFolder, 'builds/decks', `${hashContent(path)}-pages`)
   rmSync(join(entry, readdirSync(entry)[0]!, file))
 
   expect((await publish()).isBuilt).toBe(true)

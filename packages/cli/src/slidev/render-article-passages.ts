@@ -1,7 +1,7 @@
-import type { SlideScriptGenerator } from './slide-script-generator.ts'
 import katex from 'katex'
 import { createMarkdownExit } from 'markdown-exit'
-import { resolveProjectPath, toViteFsUrl } from '#base/paths'
+// Enables chemical formulas such as \ce{H2O}.
+import 'katex/contrib/mhchem'
 
 const markdown = createMarkdownExit({ html: true })
 
@@ -44,21 +44,4 @@ export function renderArticlePassages(
     .replaceAll('<pre', '<pre tabindex="0"')
     // `/alias` is a route. This HTML bypasses Slidev's <Link>, so it needs the site's hash route.
     .replaceAll(/<a href="\/(?!\/)/g, '<a href="#/')
-}
-
-/** In a built site, embeds a slide's article text in the slide's chunk. */
-export const importArticleText: SlideScriptGenerator = ({ slide, options }) => {
-  const {
-    note,
-    frontmatter: { articleNotes },
-  } = slide
-  const text = options.mode === 'build' && note && articleNotes ? renderArticlePassages(note, articleNotes) : ''
-  // Escape `<` so that the text can't close the script element.
-  const literal = JSON.stringify(text).replaceAll('<', '\\u003C')
-  return text
-    ? [
-        `import { addText } from ${JSON.stringify(toViteFsUrl(resolveProjectPath('packages/client/src/slide-viewer/article-texts.ts')))}`,
-        `addText(${slide.index + 1}, ${literal})`,
-      ]
-    : []
 }

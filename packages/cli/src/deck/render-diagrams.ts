@@ -1,4 +1,4 @@
-import type { BrowserPage } from '#base/browser-page'
+import type { Page } from 'playwright-core'
 import type { DrawnDiagram } from '#compiler'
 import type { DiagramIcons } from '#diagrams/icons'
 import type { RenderedDiagram } from '#diagrams/render'
@@ -96,7 +96,7 @@ export async function renderArticleDiagrams(
   return drawn
 }
 
-async function renderForSlide(page: BrowserPage, source: string, icons?: DiagramIcons): Promise<RenderedDiagram[]> {
+async function renderForSlide(page: Page, source: string, icons?: DiagramIcons): Promise<RenderedDiagram[]> {
   const { renderDiagram } = await import('#diagrams/render')
   return renderDiagram(page, source, hashContent(source), icons)
 }

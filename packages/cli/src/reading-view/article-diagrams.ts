@@ -1,11 +1,11 @@
-import type { BrowserPage } from '#base/browser-page'
+import type { Page } from 'playwright-core'
 import type { DiagramIcons } from '#diagrams/icons'
 import type { ArticleDiagrams } from '../deck/render-diagrams.ts'
 import type { SvgFrame } from './page-picture.ts'
 import { renderWithCache } from '../deck/diagram-cache.ts'
 import { logWarning } from '../log/log.ts'
 
-async function renderForPhone(page: BrowserPage, source: string, icons?: DiagramIcons): Promise<string | undefined> {
+async function renderForPhone(page: Page, source: string, icons?: DiagramIcons): Promise<string | undefined> {
   const { renderPortraitDiagram } = await import('#diagrams/render')
   return (await renderPortraitDiagram(page, source, '', false, icons))?.svg
 }

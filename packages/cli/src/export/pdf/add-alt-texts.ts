@@ -1,4 +1,4 @@
-import type { BrowserPage } from '#base/browser-page'
+import type { Page } from 'playwright-core'
 
 /** Chromium tags neither KaTeX's HTML, which is `aria-hidden`, nor its MathML, which isn't painted. */
 function labelFormulas(): void {
@@ -25,7 +25,7 @@ function labelUntitledDiagrams(): void {
 }
 
 /** Gives a formula its TeX as alternative text in the PDF, and a diagram without a title the heading above it. */
-export async function addAltTexts(page: BrowserPage): Promise<void> {
+export async function addAltTexts(page: Page): Promise<void> {
   await page.evaluate(labelFormulas)
   await page.evaluate(labelUntitledDiagrams)
 }

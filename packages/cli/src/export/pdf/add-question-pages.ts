@@ -1,4 +1,4 @@
-import type { BrowserPage } from '#base/browser-page'
+import type { Page } from 'playwright-core'
 import { SLIDEV_SELECTORS } from '#client/slidev'
 import { ANSWER_SUFFIX } from '#formats/read-slides'
 
@@ -40,6 +40,6 @@ function addPages({ printed, suffix }: { printed: string; suffix: string }): voi
 }
 
 /** Prints each quiz of an outline without its answer first. */
-export async function addQuestionPages(page: BrowserPage): Promise<void> {
+export async function addQuestionPages(page: Page): Promise<void> {
   await page.evaluate(addPages, { printed: SLIDEV_SELECTORS.printed, suffix: ANSWER_SUFFIX })
 }

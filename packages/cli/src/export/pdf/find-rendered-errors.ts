@@ -1,4 +1,4 @@
-import type { BrowserPage } from '#base/browser-page'
+import type { Page } from 'playwright-core'
 import { SLIDEV_SELECTORS } from '#client/slidev'
 
 const RE_LAST_LINE = /-\d+$/
@@ -9,7 +9,7 @@ const RE_WHITESPACE = /\s+/g
  * @param page the print view
  * @param sources each slide's location in the article, such as `talk.md:12-20`
  */
-export async function findRenderedErrors(page: BrowserPage, sources: readonly string[]): Promise<string[]> {
+export async function findRenderedErrors(page: Page, sources: readonly string[]): Promise<string[]> {
   const errors = await page.evaluate(
     ({ printed, mermaidError }) =>
       [...document.querySelectorAll<HTMLElement>(`[data-slide-error], ${mermaidError}`)].flatMap(element => {

@@ -1,4 +1,4 @@
-import type { PageHandle, PrintPage } from '#base/browser-page'
+import type { JSHandle, Page } from 'playwright-core'
 import { Buffer } from 'node:buffer'
 import { isGif, isHeif, isPng, isWebp } from '#formats/images'
 import { drawStillFrame } from './draw-still-frame.ts'
@@ -21,7 +21,7 @@ const HEADER_SIZE = 256
 const SVG_TYPE = 'image/svg+xml'
 const RE_EMBEDDED_BITMAP = /data:image\/(?:gif|png|webp|avif);base64,[\w+/=]+/g
 
-async function convertBitmap(file: PageHandle<Blob>, header: Uint8Array): Promise<Still | undefined> {
+async function convertBitmap(file: JSHandle<Blob>, header: Uint8Array): Promise<Still | undefined> {
   const format = FORMATS.find(({ matches }) => matches(header))
   if (!format) return undefined
 
@@ -35,7 +35,7 @@ async function convertBitmap(file: PageHandle<Blob>, header: Uint8Array): Promis
 }
 
 /** An SVG may embed a bitmap. */
-async function convertSvg(page: PrintPage, file: PageHandle<Blob>): Promise<Still | undefined> {
+async function convertSvg(page: Page, file: JSHandle<Blob>): Promise<Still | undefined> {
   const original = await file.evaluate(blob => blob.text())
   let svg = original
   for (const url of new Set(original.match(RE_EMBEDDED_BITMAP))) {
@@ -48,7 +48,7 @@ async function convertSvg(page: PrintPage, file: PageHandle<Blob>): Promise<Stil
 }
 
 /** Returns undefined if the image prints well as it is. */
-async function createStill(page: PrintPage, url: string): Promise<Still | undefined> {
+async function createStill(page: Page, url: string): Promise<Still | undefined> {
   try {
     const file = await page.evaluateHandle(async url => (await fetch(url)).blob(), url)
     const { type, header } = await file.evaluate(
@@ -78,7 +78,7 @@ function listImageUrls(isViewportOnly: boolean): string[] {
  * Replaces each animated image with a frame that has content, and each WebP or AVIF photo with a JPEG. It downloads
  * every image to find them, so a screenshot asks only for those in the viewport.
  */
-export async function replaceImagesWithStills(page: PrintPage, { isViewportOnly = false } = {}): Promise<void> {
+export async function replaceImagesWithStills(page: Page, { isViewportOnly = false } = {}): Promise<void> {
   const urls = await page.evaluate(listImageUrls, isViewportOnly)
 
   for (const url of new Set(urls)) {

@@ -1,5 +1,4 @@
 import type { Page } from 'playwright-core'
-import type { BrowserPage } from '#base/browser-page'
 import { SLIDEV_SELECTORS, STATE_ATTRIBUTE } from '#client/slidev'
 
 /**
@@ -37,7 +36,7 @@ export async function waitForSlides(page: Page, slides: number): Promise<void> {
 }
 
 /** One-based numbers of the slides that Slidev replaced with an error message. */
-export async function findBrokenSlideNumbers(page: BrowserPage): Promise<number[]> {
+export async function findBrokenSlideNumbers(page: Page): Promise<number[]> {
   return page.evaluate(
     printed => Array.from(document.querySelectorAll(`${printed}:has(.slide-error)`), ({ id }) => Number.parseInt(id)),
     SLIDEV_SELECTORS.printed,
@@ -56,7 +55,7 @@ export interface PrintPreparation {
  * slides, and prevents a trailing blank page.
  * @param page Slidev's print page
  */
-export async function prepareForPrint(page: BrowserPage, { aliases, slides }: PrintPreparation): Promise<void> {
+export async function prepareForPrint(page: Page, { aliases, slides }: PrintPreparation): Promise<void> {
   await page.evaluate(
     ({ aliases, slides, stateAttribute, printed, popups, copyButton }) => {
       const firstPage = new Map<number, string>()
@@ -121,7 +120,7 @@ export async function prepareForPrint(page: BrowserPage, { aliases, slides }: Pr
 }
 
 /** The headless shell prints SVG elements whose opacity is 0, so a page would have the text of a diagram's later steps. */
-export async function hideTransparentSvg(page: BrowserPage): Promise<void> {
+export async function hideTransparentSvg(page: Page): Promise<void> {
   await page.evaluate(printed => {
     const elements = [...document.querySelectorAll<SVGElement>(`${printed} svg *`)]
     const transparent = elements.filter(element => getComputedStyle(element).opacity === '0')
@@ -133,7 +132,7 @@ export async function hideTransparentSvg(page: BrowserPage): Promise<void> {
  * Chromium lays out every slide for the screen after a change of fonts, and again after printing. With this, it lays out
  * those outside the viewport only for the PDF.
  */
-export async function skipOffscreenLayout(page: BrowserPage): Promise<void> {
+export async function skipOffscreenLayout(page: Page): Promise<void> {
   await page.evaluate(printed => {
     // Containment would restart the numbers of equations on each slide.
     for (const container of document.querySelectorAll<HTMLElement>(`${printed}:not(:has(.eqn-num))`))

@@ -1,4 +1,4 @@
-import type { BrowserPage } from '#base/browser-page'
+import type { Page } from 'playwright-core'
 import { SLIDEV_SELECTORS } from '#client/slidev'
 
 /** One printed page: a slide, or one click of it. */
@@ -88,7 +88,7 @@ function readSlides(printed: string): PrintedSlide[] {
 }
 
 /** Reads the visible content of each page from the DOM, in order. */
-export function readPrintedSlides(page: BrowserPage): Promise<PrintedSlide[]> {
+export function readPrintedSlides(page: Page): Promise<PrintedSlide[]> {
   return page.evaluate(readSlides, SLIDEV_SELECTORS.printed)
 }
 

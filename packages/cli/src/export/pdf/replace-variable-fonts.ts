@@ -1,5 +1,5 @@
 import type { Buffer } from 'node:buffer'
-import type { BrowserPage } from '#base/browser-page'
+import type { Page } from 'playwright-core'
 import type { FontAxis } from './describe-font.ts'
 import { getFontSubset } from '../../slidev/font-subset-cache.ts'
 import { describeFont } from './describe-font.ts'
@@ -228,7 +228,7 @@ async function loadVariableFont({ url, unicodeRange }: FontFaceInfo, text: strin
  * @param page fully laid out
  * @param onStylesRead makes other changes to the page, which then share one restyle with the new fonts
  */
-export async function replaceVariableFonts(page: BrowserPage, onStylesRead?: () => Promise<void>): Promise<void> {
+export async function replaceVariableFonts(page: Page, onStylesRead?: () => Promise<void>): Promise<void> {
   const { faces, pens } = await page.evaluate(collectTextStyles)
   await onStylesRead?.()
 

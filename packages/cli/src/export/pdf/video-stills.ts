@@ -1,4 +1,4 @@
-import type { BrowserPage } from '#base/browser-page'
+import type { Page } from 'playwright-core'
 
 const SEEK_TIMEOUT_MS = 60_000
 
@@ -74,6 +74,6 @@ async function replaceVideos(timeout: number): Promise<void> {
  * replaced with its label.
  * @param page the page to print
  */
-export async function replaceVideosWithStills(page: BrowserPage): Promise<void> {
+export async function replaceVideosWithStills(page: Page): Promise<void> {
   await page.evaluate(replaceVideos, SEEK_TIMEOUT_MS)
 }

@@ -1,6 +1,7 @@
 /** The story's cluster as the evening has left it. */
 import type { Simulation } from '#kubernetes/scenes'
 import {
+  checkpoint,
   createFromManifest,
   createMachine,
   getCloud,
@@ -65,7 +66,7 @@ function expireEvents(cluster: Simulation): void {
 }
 
 /** Replays the evening, and skips to just before 3:07. */
-export function startNightCluster(): Simulation {
+function replayEvening(): Simulation {
   // The replacement pod appears in no other scene.
   const podSuffixes = [...WEB_POD_SUFFIXES.slice(0, 3), REPLACEMENT_POD_SUFFIX]
   const cluster = running({
@@ -84,4 +85,12 @@ export function startNightCluster(): Simulation {
   // The picture needs a few heartbeats at their usual interval.
   pass(cluster, 30_000)
   return cluster
+}
+
+let nightCluster: Simulation | undefined
+
+/** Several scenes start from this cluster, and copying it is much faster than simulating it. */
+export function startNightCluster(): Simulation {
+  nightCluster ??= replayEvening()
+  return checkpoint(nightCluster)
 }

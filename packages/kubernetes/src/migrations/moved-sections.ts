@@ -20,5 +20,5 @@ export const SPLIT_SLIDE = {
   id: 'ovh-and-french-market',
   parentId: 'then-and-now',
   /** Of both sections, in English and French. A stale checksum only costs time. */
-  uneditedChecksums: ['QHOnBd', 'uA4u31'],
+  uneditedChecksums: ['ZL/k20', '4WQXuX'],
 }

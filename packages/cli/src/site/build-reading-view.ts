@@ -38,6 +38,15 @@ async function writePreview(deck: SiteDeck, view: string): Promise<void> {
   await runCachedStep(deck, { name: 'preview', inputs, build }, view)
 }
 
+async function writeView(deck: SiteDeck, prepared: DeckReading, folder: string): Promise<void> {
+  await writeReadingView(prepared, folder)
+  for (const [name, bytes] of prepared.files) {
+    await mkdir(dirname(join(folder, name)), { recursive: true })
+    await writeFile(join(folder, name), bytes)
+  }
+  await writePreview(deck, folder)
+}
+
 /**
  * Writes a deck's reading view into a subfolder, and prints its handouts. Pass the contents to `resolvePdfPages` once
  * the slides are printed.
@@ -66,11 +75,8 @@ export async function buildReadingView(
   const contents = createLessonContents(reading, location)
   const listedChapters = site.course ? undefined : contents.chapters
   const context = { ...reading.context, header, chapterIds: listChapterIds(reading), listedChapters }
-  await writeReadingView({ ...reading, context }, folder)
-  for (const [name, bytes] of reading.files) {
-    await mkdir(dirname(join(folder, name)), { recursive: true })
-    await writeFile(join(folder, name), bytes)
-  }
-  await waitForAll([pdf && writeHandouts(deck, reading, out), writePreview(deck, folder)])
+
+  // The handouts take longest, so Chromium prints them while the reading view is written.
+  await waitForAll([pdf && writeHandouts(deck, reading, out), writeView(deck, { ...reading, context }, folder)])
   return contents
 }

@@ -1,8 +1,8 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { resolveProjectPath } from '#base/paths'
-import content from '#extension/content'
 import { readUtf8File } from '#base/text'
+import content from '#extension/content'
 
 /** The folder of the diagrams that a deck config can name. */
 export const DIAGRAM_FOLDER: string = resolveProjectPath(content.diagrams ?? 'diagrams')

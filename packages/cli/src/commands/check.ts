@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { UserError } from '#base/errors'
 import { resolveProjectPath } from '#base/paths'
+import { readUtf8File } from '#base/text'
 import { parseYamlMapping } from '#base/yaml'
 import { reviewLines } from '#compiler/outline'
 import { isLeak } from '#compiler/utils'
@@ -26,7 +27,6 @@ import { compareLocations, formatProblem } from '../log/format-problems.ts'
 import { formatCount, logSummary } from '../log/log.ts'
 import { escalateProblems, FALSE_ALARM_HINT } from '../log/publication-gate.ts'
 import { isFolder } from '../safe-write/real-path.ts'
-import { readUtf8File } from '#base/text'
 
 interface CheckOptions {
   lang?: string

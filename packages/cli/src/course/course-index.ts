@@ -8,9 +8,9 @@ import { normalizeRemoteUrl } from '#compiler/utils'
 import { toProblems } from '../deck/deck-problems.ts'
 import { createFontLookup } from '../deck/font-lookup.ts'
 import { createImageLookup } from '../deck/image-lookup.ts'
-import { readText } from './course-file.ts'
 import { writeDecks } from '../deck/write-decks.ts'
 import { compileWithDownloads } from '../remote-images/compile-with-downloads.ts'
+import { readText } from './course-file.ts'
 
 export interface CompiledIndex extends Partial<CourseIndex> {
   file: CourseFile

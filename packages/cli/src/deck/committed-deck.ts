@@ -4,11 +4,11 @@ import { existsSync } from 'node:fs'
 import { relative } from 'node:path'
 import process from 'node:process'
 import { projectRoot, resolveProjectPath } from '#base/paths'
+import { readUtf8File } from '#base/text'
 import { isEditedDeck } from './deck-checksum.ts'
 import { findChecksumDamage } from './merge/find-damage.ts'
 import { readMergeBase } from './merge/merge-base.ts'
 import { selectDecks } from './project-config.ts'
-import { readUtf8File } from '#base/text'
 
 /** A deck of the built-in project, such as slides.md. */
 export interface CommittedDeck {

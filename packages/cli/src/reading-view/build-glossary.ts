@@ -1,9 +1,9 @@
 import type { AliasGroup } from '#client/site'
 import type { ReadingView } from '#compiler'
 import { resolveProjectPath } from '#base/paths'
+import { readUtf8File } from '#base/text'
 import { parseYamlMapping } from '#base/yaml'
 import content from '#extension/content'
-import { readUtf8File } from '#base/text'
 
 export type GlossaryEntry = readonly [term: string, meaning: string, aliasGroup?: AliasGroup]
 

@@ -6,6 +6,7 @@ import { basename, dirname, resolve } from 'node:path'
 import { parseSync } from '@slidev/parser'
 import { load } from '@slidev/parser/fs'
 import { resolveProjectPath } from '#base/paths'
+import { readUtf8File } from '#base/text'
 import extension from '#extension'
 import { hashName, readMergeBase } from '../deck/merge/merge-base.ts'
 import { replaceRedrawnPictures } from '../migrations/replace-redrawn-pictures.ts'
@@ -14,7 +15,6 @@ import { createFenceContext, restoreFences } from './fences/restore-fences.ts'
 import { followEditedHeadings } from './follow-edited-headings.ts'
 import { followRemovedSlides } from './follow-removed-slides.ts'
 import { parseDeck } from './parse-deck.ts'
-import { readUtf8File } from '#base/text'
 
 /** The headmatter of a deck that takes its theme tokens and redirects from the config. */
 export const CONFIG_REFERENCE = { config: 'deck.config.ts' }

@@ -3,9 +3,9 @@ import { existsSync, readdirSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { hashContent, readCache, writeCache } from '#base/cache'
 import { resolveProjectPath } from '#base/paths'
+import { readUtf8File } from '#base/text'
 import { parseYamlMapping } from '#base/yaml'
 import content from '#extension/content'
-import { readUtf8File } from '#base/text'
 
 /** Later folders override earlier ones. */
 export const LOCALE_FOLDERS: readonly string[] = [

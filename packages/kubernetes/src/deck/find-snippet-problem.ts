@@ -2,10 +2,10 @@ import type { Tag } from '#cli/tags'
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { resolveProjectPath } from '#base/paths'
+import { readUtf8File } from '#base/text'
 import { toPascalCase } from '#cli/evaluate'
 import { describeSnippetProblem, isSnippetTag } from '../slide/snippet-problem.ts'
 import { parseLiteral } from '../vite/parse-literal.ts'
-import { readUtf8File } from '#base/text'
 
 const RE_SHOWN_FILE = /^[^.].*\.(?:yaml|console)$/
 const RE_DRAWN = /^:?drawn(?:=["'](?:true)?["'])?$/

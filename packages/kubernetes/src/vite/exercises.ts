@@ -2,11 +2,11 @@ import type { Plugin } from 'vite'
 import type { Exercise, ExerciseFile } from '#compiler/exercises'
 import type { PageExercise } from '#live/exercises'
 import { resolveProjectPath } from '#base/paths'
+import { readUtf8File } from '#base/text'
 import { parseYamlMapping } from '#base/yaml'
 import { languages } from '#client/messages'
 import { localizeExercises } from '#compiler/exercises'
 import { EXERCISES_FILE } from '../talk-paths.ts'
-import { readUtf8File } from '#base/text'
 
 const prefix = 'virtual:podium/tasks'
 

@@ -1,6 +1,6 @@
 import type { Plugin } from 'vite'
-import { parseSnippet } from '#components/input'
 import { readUtf8File } from '#base/text'
+import { parseSnippet } from '#components/input'
 
 /** Every deck's build has this module, so a mistake must break only the slides that import it. */
 function generateModule(file: string): string {

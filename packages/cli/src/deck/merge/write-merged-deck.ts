@@ -4,13 +4,13 @@ import { writeFile } from 'node:fs/promises'
 import { relative } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { UserError } from '#base/errors'
+import { readUtf8File } from '#base/text'
 import { writeAtomically } from '../../safe-write/atomic-write.ts'
 import { backUpFile } from '../../safe-write/backup.ts'
 import { assertCanOverwrite } from '../../safe-write/overwrite.ts'
 import { SETTLE_MS } from '../partial-save-guard.ts'
 import { readMergeBase } from './merge-base.ts'
 import { hasLostEdits } from './merge-decks.ts'
-import { readUtf8File } from '#base/text'
 
 const MAX_ATTEMPTS = 10
 

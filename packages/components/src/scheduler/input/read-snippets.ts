@@ -1,11 +1,11 @@
 import type { NodeInput, PodInput } from './cluster-input.ts'
 import { UserError } from '#base/errors'
 import { resolveProjectPath } from '#base/paths'
+import { readUtf8File } from '#base/text'
 import { readQuantity } from '#scenes/input'
 import { readNodes } from './cluster-input.ts'
 import { parseSnippet } from './parse-snippet.ts'
 import { getPodInput } from './pod-input.ts'
-import { readUtf8File } from '#base/text'
 
 function readSnippet<T>(name: string, read: (value: any) => T): T {
   const path = `snippets/${name}`

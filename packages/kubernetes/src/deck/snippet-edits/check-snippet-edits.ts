@@ -3,6 +3,7 @@ import type { Slide } from '#compiler'
 import type { SlideConfig } from '#compiler/config'
 import type { SnippetEdit } from './list-snippet-edits.ts'
 import { resolveProjectPath } from '#base/paths'
+import { readUtf8File } from '#base/text'
 import { isYamlError } from '#base/yaml'
 import { getPageCounter } from '#client/text'
 import { SCENE_BLOCK, toPlainText } from '#compiler'
@@ -10,7 +11,6 @@ import { parseSnippet } from '#components/input'
 import { withTagScene } from '#components/tags'
 import { listDeploymentEdits, listNodeEdits } from './list-snippet-edits.ts'
 import { FIXED_VALUES } from './story-values.ts'
-import { readUtf8File } from '#base/text'
 
 /** `readers` are the pictures that show an edit. */
 const SNIPPETS = [

@@ -9,8 +9,7 @@ const HASH_FILE = resolveProjectPath('talk/diagrams/drawn/renderer-hash.txt')
 
 /** A change in one of these modules, or in anything they import, makes every rendered SVG stale. */
 const RENDERER_ENTRIES = [
-  'packages/diagrams/src/mermaid/draw-flowchart.ts',
-  'packages/diagrams/src/mermaid/layout.ts',
+  'packages/diagrams/src/mermaid/flowchart/render.ts',
   'packages/diagrams/src/mermaid/prepare-page.ts',
   'packages/diagrams/src/mermaid/sequence/draw.ts',
   'packages/diagrams/src/mermaid/sequence/parse.ts',

@@ -1,6 +1,6 @@
 import type { Browser, Page } from 'playwright-core'
 import type { PageGlobals } from '../../packages/diagrams/src/mermaid/page/index.ts'
-import type { Box } from '../../packages/diagrams/src/mermaid/stage/types.ts'
+import type { Box } from '../../packages/diagrams/src/mermaid/flowchart/types.ts'
 import type { RenderedDiagram } from '../../packages/diagrams/src/mermaid/svg-utils.ts'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { collectAssetRequests } from '#compiler'
@@ -83,6 +83,17 @@ it('keeps a long word in a diamond whole', async () => {
   const { svg } = await draw(`flowchart LR\nsubgraph Crew\ndirection TB\na{${word}} --> b\nend\n%% rows a | b`)
 
   expect(svg).toContain(`>${word}<`)
+})
+
+it.each(['%% step a', '%% rows a | b | c d'])('simplifies what it has no drawing for, with %j', async directive => {
+  const nodes = 'a["`**Bold** snake_case`"] --> b["H<sub>2</sub>O"]\nc@{ shape: doc, label: "Form" }'
+  const { svg } = await draw(
+    `flowchart LR\nsubgraph g[Lab]\n${nodes}\nend\nsubgraph d[Empty]\nend\ng --> a\n${directive}`,
+  )
+  const words = (await page.locator('.node text').allTextContents()).flatMap(line => line.split(' '))
+
+  expect(svg).not.toContain('foreign-diagram')
+  expect(words.toSorted()).toEqual(['Bold', 'Empty', 'Form', 'H2O', 'snake_case'])
 })
 
 it('shares a layout between repeated diagrams with icons', async () => {

@@ -12,12 +12,9 @@ import {
   checkSize,
   drawFlowchart,
   drawSequence,
-  explainIgnoredDirection,
   findIgnoredDirection,
   isSequence,
-  layOutFlowchart,
   MIN_FONT_SIZE,
-  parseRows,
   parseSequence,
   renderPortraitDiagram,
   unfoldsByStep,
@@ -40,12 +37,9 @@ async function renderSource(page: Page, source: DiagramSource): Promise<Rendered
     }
     return portrait
   }
-  const layout = isSequence(text) ? undefined : await layOutFlowchart(page, text)
-  const [drawing, more] = layout
-    ? [drawFlowchart(layout, text, hash)]
-    : isSequence(text)
-      ? drawSequence(await parseSequence(page, text), hash, parseSteps(text))
-      : []
+  const [drawing, more] = isSequence(text)
+    ? drawSequence(await parseSequence(page, text), hash, parseSteps(text))
+    : [await drawFlowchart(page, text, { hash, isBuiltIn: true })]
   if (!drawing || more) {
     const reason = more
       ? 'too long for one slide. Split the diagram'
@@ -61,12 +55,8 @@ async function renderSource(page: Page, source: DiagramSource): Promise<Rendered
   if (!/<title[^>]*>[^<]/.test(drawing.svg) || !/<desc[^>]*>[^<]/.test(drawing.svg))
     throw new UserError(`accTitle or accDescr is missing. Screen readers need both`)
 
-  const ignored = await findIgnoredDirection(page, text, drawing)
-  const cause = parseRows(text).length > 0 ? 'rows' : 'mermaid'
-  const styled = await applyStyles(page, text, {
-    ...drawing,
-    notice: drawing.notice ?? (ignored && explainIgnoredDirection(ignored, cause)),
-  })
+  const notice = drawing.notice ?? (await findIgnoredDirection(page, text, drawing))
+  const styled = await applyStyles(page, text, { ...drawing, notice })
   if (!unfoldsByStep(text)) return styled
 
   const [unfolding] = await addUnfoldAnimation(page, text, [styled])

@@ -73,7 +73,7 @@ it("uses Mermaid's drawing for unrecognised syntax, and warns about what it leav
   const svgs = [...files.values()].map(String)
   expect(svgs.map(svg => parseDrawing(svg)!.attributes.class)).toEqual([
     'foreign-diagram',
-    'diagram painted inked',
+    'diagram painted inked staged',
     'foreign-diagram',
   ])
   expect(parseDrawing(svgs[0]!)!.animation!.steps).toEqual([[], [0], [1, 2]])

@@ -1,5 +1,4 @@
 import type { MisplacedState } from './find-misplaced-states.ts'
-import type { DiagramLayout } from './layout-types.ts'
 import type { StateDeclarations, StateLine, StateNote, StateRegion } from './parse-state-diagram.ts'
 import { findMisplacedStates } from './find-misplaced-states.ts'
 import {
@@ -152,21 +151,6 @@ export function convertStateDiagram(source: string): string | undefined {
   const converted = lines.map((line, index) => (index === headIndex ? head : convertLine(line, states)))
 
   return converted.includes(undefined) ? undefined : converted.join('\n')
-}
-
-/** Turns fork and join nodes into bars across their edges, and start and end nodes into dots. */
-export function resizeForkBars(layout: DiagramLayout): DiagramLayout {
-  return {
-    ...layout,
-    nodes: layout.nodes.map(node => {
-      if (RE_DOT.test(node.id)) return { ...node, isDot: true }
-      if (!node.id.startsWith(ids.bar)) return node
-      const points = layout.edges.find(({ from, to }) => from === node.id || to === node.id)?.points ?? []
-      const [first, second] = points
-      const isVertical = first && second && Math.abs(first.y - second.y) < 1
-      return { ...node, ...(isVertical ? { width: 12, height: 130 } : { width: 130, height: 12 }) }
-    }),
-  }
 }
 
 /** The size on the stage of a start or end dot, or of a fork or join bar. Undefined for other nodes. */

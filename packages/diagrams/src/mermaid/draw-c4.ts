@@ -2,19 +2,19 @@
 import type { BrowserPage } from '#base/browser-page'
 import type { PageGlobals } from './page/index.ts'
 import type { C4Diagram } from './page/read-c4.ts'
-import type { Direction, Graph, GraphNode, Placement } from './stage/types.ts'
+import type { Direction, Graph, GraphNode, Placement } from './flowchart/types.ts'
 import type { DiagramNotice, RenderedDiagram } from './svg-utils.ts'
 import { splitDiagramContext } from '#compiler/utils'
 import { getDiagramType } from '#unfold/mermaid'
+import { drawPlacement } from './flowchart/draw.ts'
+import { canDrawGraph } from './flowchart/read-graph.ts'
 import { drawWithMermaid } from './mermaid-fallback.ts'
-import { centreInViewport } from './portrait/centre-in-viewport.ts'
-import { drawGraphList } from './portrait/flowchart-list.ts'
-import { MIN_PORTRAIT_FONT_SIZE, PORTRAIT_WIDTH } from './portrait/size.ts'
-import { drawPlacement } from './stage/draw.ts'
-import { fitGraphs, fitIntoColumn, fitOversized } from './stage/fit-graphs.ts'
+import { drawInColumn } from './portrait/draw-flowchart.ts'
+import { PORTRAIT_WIDTH } from './portrait/size.ts'
+import { fitGraphs, isTooLargeForStage } from './stage/fit-graphs.ts'
+import { fitOversized } from './stage/fit-oversized.ts'
 import { findTurnedGroups } from './stage/list-links.ts'
-import { canDrawGraph } from './stage/read-graph.ts'
-import { addClasses, MIN_FONT_SIZE, scaleDrawing } from './svg-utils.ts'
+import { addClasses } from './svg-utils.ts'
 import { addTitle, layOutTitle, splitTitle } from './title.ts'
 
 /** Settings in front matter or in an init directive are for Mermaid's own drawing. */
@@ -47,28 +47,21 @@ function findLayoutHint(source: string): DiagramNotice | undefined {
   return line < 0 ? undefined : { line, message }
 }
 
-async function drawPainted(
-  page: BrowserPage,
-  diagram: C4Diagram,
-  placement: Placement,
-  hash: string,
-): Promise<RenderedDiagram> {
-  const { graph, nodeStyles, edgeStyles } = diagram
-  const drawing = scaleDrawing(drawPlacement(graph, placement, { hash, steps: [] }), placement.scale ?? 1)
+async function paintC4(page: BrowserPage, diagram: C4Diagram, drawing: RenderedDiagram): Promise<RenderedDiagram> {
+  const { nodeStyles, edgeStyles } = diagram
   const styles = [...nodeStyles.map(([, style]) => style), ...edgeStyles.map(({ style }) => style)]
-  const staged = addClasses(drawing, 'inked staged')
-  if (styles.every(style => Object.keys(style).length === 0)) return staged
+  if (styles.every(style => Object.keys(style).length === 0)) return drawing
 
   const svg = await page.evaluate(
     ({ markup, nodes, edges }) =>
       (globalThis as unknown as PageGlobals).paintStyles(markup, { nodes: new Map(nodes), edges }),
-    { markup: staged.svg, nodes: nodeStyles, edges: edgeStyles },
+    { markup: drawing.svg, nodes: nodeStyles, edges: edgeStyles },
   )
-  return addClasses({ ...staged, svg }, 'painted')
+  return addClasses({ ...drawing, svg }, 'painted')
 }
 
 /** Lists the chart in both directions, also with the contents of its outermost boundaries running the other way. */
-function listArrangements(graph: Graph): Graph[] {
+function listArrangements(graph: Graph): Graph[][] {
   const turnBoundaries = (direction: Direction): GraphNode[] =>
     graph.nodes.map(node => (node.isGroup && !node.parent ? { ...node, direction } : node))
   const turned: Graph[] = [
@@ -76,19 +69,8 @@ function listArrangements(graph: Graph): Graph[] {
     { ...graph, direction: 'TB', nodes: turnBoundaries('LR') },
   ]
 
-  return [graph, { ...graph, direction: 'TB' }, ...turned.filter(other => findTurnedGroups([other]).size > 0)]
-}
-
-/** Finds the largest text above `minFontSize`. Wrapped arrows are hard to follow, so rows come last. */
-async function fitLarger(graph: Graph, minFontSize: number, maxHeight?: number): Promise<Placement | undefined> {
-  let best: Placement | undefined
-  const getSize = (): number => (best ? best.fontSize * best.scale! : minFontSize)
-
-  for (const arrangement of listArrangements(graph))
-    best = (await fitOversized([arrangement], getSize(), false, maxHeight))?.[0] ?? best
-  if (getSize() >= MIN_FONT_SIZE) return best
-
-  return (await fitOversized([graph], getSize(), true, maxHeight))?.[0] ?? best
+  const plain: Graph[] = [graph, { ...graph, direction: 'TB' }]
+  return [...plain, ...turned.filter(other => findTurnedGroups([other]).size > 0)].map(other => [other])
 }
 
 /**
@@ -105,14 +87,18 @@ export async function drawC4(page: BrowserPage, text: string, hash: string): Pro
 
   const heading = layOutTitle(diagram.heading)
   const maxHeight = room && room - heading.height
-  let placement = (await fitGraphs([diagram.graph], true, maxHeight))?.[0]
-  if (!placement) {
+  const { graph } = diagram
+  const draw = (placement: Placement): RenderedDiagram => drawPlacement(graph, placement, { hash, steps: [] })
+  let [drawing] = (await fitGraphs([graph], true, maxHeight))?.map(draw) ?? []
+  if (!drawing) {
     const native = await drawWithMermaid(page, text, hash)
-    placement = await fitLarger(diagram.graph, native.warning ? 0 : native.minFontSize, maxHeight)
-    if (!placement) return native
+    if (isTooLargeForStage(graph)) return native
+
+    drawing = (await fitOversized(listArrangements(graph), true, maxHeight))?.map(draw)[0]
+    if (!drawing || (!native.warning && native.minFontSize >= drawing.minFontSize)) return native
   }
 
-  return { ...addTitle(await drawPainted(page, diagram, placement, hash), heading), notice: findLayoutHint(source) }
+  return { ...addTitle(await paintC4(page, diagram, drawing), heading), notice: findLayoutHint(source) }
 }
 
 /** Like `drawC4`, but top-down for a phone, or else as a list of its arrows. */
@@ -124,10 +110,6 @@ export async function drawPortraitC4(
   const diagram = await parseC4(page, splitDiagramContext(text).source)
   if (!diagram) return undefined
 
-  const placement = await fitIntoColumn(diagram.graph, PORTRAIT_WIDTH, MIN_PORTRAIT_FONT_SIZE)
-  const drawing = placement
-    ? await drawPainted(page, diagram, placement, hash)
-    : addClasses(drawGraphList(diagram.graph, hash), 'inked')
-  const svg = placement?.scale === 1 ? centreInViewport(drawing.svg) : drawing.svg
-  return addTitle({ ...drawing, svg }, layOutTitle(diagram.heading, 16, PORTRAIT_WIDTH))
+  const drawing = await paintC4(page, diagram, await drawInColumn(diagram.graph, hash))
+  return addTitle(drawing, layOutTitle(diagram.heading, 16, PORTRAIT_WIDTH))
 }

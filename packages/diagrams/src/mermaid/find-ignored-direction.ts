@@ -1,10 +1,12 @@
 /** Mermaid's rules for a group's `direction` depend on its layout engine, so the finished drawing is measured instead. */
 import type { BrowserPage } from '#base/browser-page'
-import type { Box, Direction, GraphNode } from './stage/types.ts'
+import type { Box, Direction, GraphNode } from './flowchart/types.ts'
 import type { DiagramNotice, RenderedDiagram } from './svg-utils.ts'
 import { getDiagramType } from '#unfold/mermaid'
-import { findDirectingGroup } from './stage/list-links.ts'
-import { chainMembers, parseGraph } from './stage/read-graph.ts'
+import { parseGraph } from './flowchart/read-graph.ts'
+import { parseRows } from './rows/parse.ts'
+import { chainMembers, findDirectingGroup } from './stage/list-links.ts'
+import { isMermaidDrawing } from './svg-utils.ts'
 
 interface DirectionStatement {
   line: number
@@ -19,8 +21,6 @@ const EXPLANATIONS = {
     ': Mermaid lays out this diagram, and applies it only to a group with arrows inside and none across its border',
   size: ', because no readable layout with it fits the slide. Use fewer nodes or arrows, or split the diagram',
 }
-
-export type DirectionCause = keyof typeof EXPLANATIONS
 
 const RE_CHART_TYPE = /^(?:flowchart|graph|stateDiagram)$/
 const RE_GROUP_START = /^(?:subgraph\b|state\b.*\{$)/
@@ -76,8 +76,13 @@ function compareEnds(from: Box, to: Box, direction: Direction): number {
   return Math.abs(distance) < (from[size] + to[size]) / 2 ? 0 : Math.sign(distance)
 }
 
+function getExplanation(source: string, drawing: RenderedDiagram): string {
+  if (isMermaidDrawing(drawing)) return EXPLANATIONS.mermaid
+  return parseRows(source).length > 0 ? EXPLANATIONS.rows : EXPLANATIONS.size
+}
+
 /**
- * Finds the first group whose arrows don't follow its `direction`.
+ * Finds the first group whose arrows don't follow its `direction`, and says why.
  * @param page prepared by `preparePage`
  * @param source the Mermaid source that was drawn
  * @param drawing the result
@@ -86,7 +91,7 @@ export async function findIgnoredDirection(
   page: BrowserPage,
   source: string,
   drawing: RenderedDiagram,
-): Promise<DirectionStatement | undefined> {
+): Promise<DiagramNotice | undefined> {
   const statements = RE_CHART_TYPE.test(getDiagramType(source)) ? listDirectionStatements(source) : []
   if (statements.length === 0) return undefined
 
@@ -108,9 +113,6 @@ export async function findIgnoredDirection(
   }
 
   const ignored = nodes.filter(isIgnored)
-  return statements.find(statement => ignored.some(group => isStatementOf(group, statement)))
-}
-
-export function explainIgnoredDirection({ line, text }: DirectionStatement, cause: DirectionCause): DiagramNotice {
-  return { line, message: `"${text}" has no effect${EXPLANATIONS[cause]}` }
+  const found = statements.find(statement => ignored.some(group => isStatementOf(group, statement)))
+  return found && { line: found.line, message: `"${found.text}" has no effect${getExplanation(source, drawing)}` }
 }

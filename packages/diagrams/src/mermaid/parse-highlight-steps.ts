@@ -1,4 +1,4 @@
-import type { LayoutNode } from './layout-types.ts'
+import type { GraphNode } from './flowchart/types.ts'
 import { isActor } from '../symbols.ts'
 
 /** The node IDs highlighted at each click. An edge is highlighted with its two ends. */
@@ -22,8 +22,6 @@ export interface DiagramCaptions {
   answer?: string
 }
 
-type NamedNode = Pick<LayoutNode, 'id' | 'classes'> & { label: { lines: string[] } }
-
 const RE_STEP = /^\s*%% step ([^:\n]+?)(?::[ \t]+(\S.*))?$/gm
 
 /** Parses one `%% step ID ID …` or `%% step ID ID …: caption` comment per click. */
@@ -39,7 +37,7 @@ export function usesSlideCaptions(source: string): boolean {
  * Parses step captions, `%% words …`, `%% question …` and `%% answer …`. Returns undefined if no step has a caption,
  * unless `%% captions` says that the slide has them.
  */
-export function parseCaptions(source: string, nodes: NamedNode[]): DiagramCaptions | undefined {
+export function parseCaptions(source: string, nodes: GraphNode[]): DiagramCaptions | undefined {
   const matches = [...source.matchAll(RE_STEP)]
   if (!matches.some(([, , words]) => words) && !usesSlideCaptions(source)) return undefined
   const readDirective = (name: string) => new RegExp(`^\\s*%% ${name}[ \\t]+(\\S.*)$`, 'm').exec(source)?.[1]?.trim()
@@ -57,6 +55,6 @@ export function parseCaptions(source: string, nodes: NamedNode[]): DiagramCaptio
 }
 
 /** Joins a label into one line, without a space after a hyphen. */
-export function getNodeName({ label }: NamedNode): string {
-  return label.lines.reduce((name, line) => name + (name === '' || name.endsWith('-') ? '' : ' ') + line, '')
+function getNodeName({ lines }: GraphNode): string {
+  return lines.reduce((name, line) => name + (name === '' || name.endsWith('-') ? '' : ' ') + line, '')
 }

@@ -1,3 +1,4 @@
+import type { SymbolName } from '../symbols.ts'
 import type { NodeShape, Shape } from './layout-types.ts'
 import { symbols } from '../symbols.ts'
 import { formatNumber, radius } from './svg-utils.ts'
@@ -19,6 +20,11 @@ const CLASSES = [
 /** Any other class of an article's node is dropped, since it could collide with the page's CSS. */
 export function isKnownClass(name: string): boolean {
   return Object.hasOwn(symbols, name) || CLASSES.includes(name)
+}
+
+/** Returns the first class that names a symbol. */
+export function findSymbol(classes: string[]): SymbolName | undefined {
+  return classes.find((name): name is SymbolName => Object.hasOwn(symbols, name))
 }
 
 /** Supported shapes, by their names in Mermaid's parser. */

@@ -57,7 +57,7 @@ export function drawSymbol(name: SymbolName, x: number, y: number, size: number)
   )
 }
 
-/** Draws lines of text centred vertically on y. CSS styles the first of several as a heading. */
+/** Draws lines of text centred vertically on y. */
 export function drawLines(
   lines: string[],
   x: number,

@@ -7,7 +7,10 @@ import { registerIcons } from './register-icons.ts'
 import { renderNative } from './render-native.ts'
 
 const RE_ENTITY = /&#?\w+;/g
-const RE_SPLIT_ENTITY = /&[#\w]*\n[#\w]*;/g
+const RE_LINE_BREAK = /<br ?\/?>/i
+const RE_TAG = /<\/?[a-z][^<>]*>/gi
+/** Asterisks or underscores at the start or end of a word. */
+const RE_EMPHASIS = /(?<![\p{L}\p{N}*_])[*_]{1,3}(?=[^\s*_])|(?<=[^\s*_])[*_]{1,3}(?![\p{L}\p{N}*_])/gu
 
 function decodeEntity(entity: string): string {
   // In text, HTML would also read the `&reg` of `&region;` as an entity. In an attribute, it doesn't.
@@ -26,27 +29,23 @@ function decodeText(text: unknown): string {
     .trim()
 }
 
-/** Mermaid may wrap a long word in the middle of an entity, which it then doesn't decode. */
-function decodeSplitEntities(lines: string[]): string[] {
-  return lines
-    .join('\n')
-    .replace(RE_SPLIT_ENTITY, entity => `${decodeEntity(entity.replace('\n', ''))}\n`)
-    .split('\n')
-    .map(line => line.trim())
+/** Returns the lines of a label, without its tags or Markdown emphasis. */
+function readLabel(label: string, type?: string): string[] {
+  const text = type === 'markdown' ? label.replace(RE_EMPHASIS, '').replaceAll('\n', '<br>') : label
+  return text.split(RE_LINE_BREAK).map(line => decodeText(line.replace(RE_TAG, '')))
 }
 
 const globals = {
   assertDiagramSize,
   convertColours,
-  decodeSplitEntities,
   decodeText,
   paintStyles,
   readC4,
   readDiagram,
+  readLabel,
   readStyles,
   registerIcons,
   renderNative,
-  measured: SVGTextContentElement.prototype.getComputedTextLength,
 }
 
 export type PageGlobals = typeof globals & { mermaid: any }

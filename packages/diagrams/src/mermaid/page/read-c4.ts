@@ -1,4 +1,4 @@
-import type { Graph, GraphEdge, GraphNode } from '../stage/types.ts'
+import type { Graph, GraphEdge, GraphNode } from '../flowchart/types.ts'
 import type { PartStyle } from '../styles/syntax.ts'
 import type { PageGlobals } from './index.ts'
 import { parsePaint } from '#unfold/mermaid'

@@ -69,8 +69,7 @@ export interface NativeDrawing {
 /** Renders a diagram with Mermaid in one colour scheme, as a self-contained SVG. */
 export async function renderNative(request: NativeRequest): Promise<NativeDrawing> {
   const { source, id, scheme, animation, isNarrow } = request
-  const { mermaid, measured } = globalThis as unknown as PageGlobals
-  SVGTextContentElement.prototype.getComputedTextLength = measured
+  const { mermaid } = globalThis as unknown as PageGlobals
   const colours = getThemeColours(scheme)
   // With our `secure` list, parsing would drop the author's theme variables.
   mermaid.initialize({ ...BASE_SETTINGS, secure: [] })

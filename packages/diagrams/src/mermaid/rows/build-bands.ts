@@ -2,12 +2,11 @@
  * Divides a diagram into bands from top to bottom, and each band into columns. A column is a group, with bands of its
  * own, or the ungrouped nodes beside a group. None of this depends on the font sizes.
  */
-import type { LayoutEdge, LayoutGroup, LayoutNode } from '../layout-types.ts'
+import type { RowNode } from './measure.ts'
 import type { RowMetrics } from './metrics.ts'
-import type { GroupTree } from './parse.ts'
-import type { NodeContainer, RowGraph } from './row-graph.ts'
-import { EDGE_FONT_SCALE, LAYOUT_FONT_SIZE } from '../layout.ts'
-import { FONT_SIZES, SPACING } from './metrics.ts'
+import type { GroupTree, NodeContainer, RowGraph, RowGroup } from './row-graph.ts'
+import { measureEdgeLabel } from './measure.ts'
+import { SPACING } from './metrics.ts'
 
 /** The length of an edge that its label leaves visible, in px. */
 const EDGE_LABEL_MARGIN = 22
@@ -16,14 +15,14 @@ const EDGE_LABEL_MARGIN = 22
 export interface NodeRun {
   metrics: RowMetrics
   row: number
-  nodes: LayoutNode[]
+  nodes: RowNode[]
   /** The gap before each node. */
   gaps: number[]
 }
 
 export type BandColumn =
   | { kind: 'nodes'; runs: NodeRun[]; minWidth: number }
-  | { kind: 'group'; group: LayoutGroup; bands: Band[]; maxNodesPerRow: number; padding: number }
+  | { kind: 'group'; group: RowGroup; bands: Band[]; maxNodesPerRow: number; padding: number }
 
 /** Consecutive rows that groups span. */
 export interface ColumnBand {
@@ -44,10 +43,10 @@ interface RowBand {
 export type Band = ColumnBand | RowBand
 
 /** An entry in a row: a node, or a group with its contents. */
-type RowItem = LayoutNode | GroupTree
+type RowItem = RowNode | GroupTree
 
 /** A group, or ungrouped nodes by row. */
-type ColumnContent = GroupTree | Map<number, LayoutNode[]>
+type ColumnContent = GroupTree | Map<number, RowNode[]>
 
 interface BandContent {
   rows: number[]
@@ -67,10 +66,6 @@ function listItems(graph: RowGraph, container: NodeContainer, row: number): RowI
   return [...new Set(listNodeIds(graph, container, row).map(toItem))]
 }
 
-function getLabelWidth({ label }: LayoutEdge): number {
-  return label ? (label.width * FONT_SIZES.name) / EDGE_FONT_SCALE / LAYOUT_FONT_SIZE : 0
-}
-
 /** The gap between two neighbours has room for the edges that connect them. */
 function getItemGap(graph: RowGraph, left: RowItem, right: RowItem, row: number): number {
   const leftId = isGroup(left) ? listNodeIds(graph, left, row).at(-1) : left.id
@@ -81,7 +76,7 @@ function getItemGap(graph: RowGraph, left: RowItem, right: RowItem, row: number)
   if (edges.length === 0) return SPACING.betweenNodes
 
   const minGap = edges.some(edge => edge.animation) ? SPACING.alongDots : graph.metrics.betweenConnectedNodes
-  const gap = Math.max(minGap, ...edges.map(edge => getLabelWidth(edge) + EDGE_LABEL_MARGIN))
+  const gap = Math.max(minGap, ...edges.map(edge => measureEdgeLabel(edge).width + EDGE_LABEL_MARGIN))
   return isGroup(left) || isGroup(right) ? gap - graph.metrics.groupPadding : gap
 }
 
@@ -127,8 +122,8 @@ function splitIntoBands(graph: RowGraph, container: NodeContainer): BandContent[
 
 /** An ungrouped node goes in the column after the group on its left, or else in the first column. */
 function splitIntoColumns(graph: RowGraph, container: NodeContainer, { rows, boxes }: BandContent): ColumnContent[] {
-  const firstColumn = new Map<number, LayoutNode[]>()
-  const columnAfter = new Map(boxes.map(box => [box, new Map<number, LayoutNode[]>()]))
+  const firstColumn = new Map<number, RowNode[]>()
+  const columnAfter = new Map(boxes.map(box => [box, new Map<number, RowNode[]>()]))
 
   for (const row of rows) {
     let column = firstColumn
@@ -143,7 +138,7 @@ function splitIntoColumns(graph: RowGraph, container: NodeContainer, { rows, box
   return columns.filter(column => isGroup(column) || column.size > 0 || (isIndented && column === firstColumn))
 }
 
-function buildRun(graph: RowGraph, nodes: LayoutNode[], row: number): NodeRun {
+function buildRun(graph: RowGraph, nodes: RowNode[], row: number): NodeRun {
   const gaps = nodes.map((node, index) => (index > 0 ? getItemGap(graph, nodes[index - 1]!, node, row) : 0))
   return { metrics: graph.metrics, row, nodes, gaps }
 }

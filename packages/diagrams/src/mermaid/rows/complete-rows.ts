@@ -1,26 +1,22 @@
-import type { DiagramLayout } from '../layout-types.ts'
+import type { Graph, GraphNode } from '../flowchart/types.ts'
 import type { DiagramNotice } from '../svg-utils.ts'
-import type { GroupTree, Rows } from './parse.ts'
-import { buildGroupTrees, parseRows } from './parse.ts'
+import type { Rows } from './parse.ts'
+import { listAncestors } from '../stage/list-links.ts'
+import { parseRows, validateRows } from './parse.ts'
 
 const RE_ROWS_LINE = /^\s*%% rows[ \t]/
 
-function listUnplacedNodes(rows: Rows, { nodes }: DiagramLayout): string[] {
+function listUnplacedNodes(rows: Rows, { nodes }: Graph): string[] {
   const placed = new Set(rows.flat())
-  return nodes.map(({ id }) => id).filter(id => !placed.has(id))
-}
-
-/** Lists the groups around a node, innermost first. */
-function listParents(id: string, groups: GroupTree[]): GroupTree[] {
-  const parent = groups.find(({ nodes }) => nodes.has(id))
-  return parent ? [...listParents(id, parent.boxes), parent] : []
+  return nodes.filter(({ id, isGroup }) => !isGroup && !placed.has(id)).map(({ id }) => id)
 }
 
 /** Inserts a node into a short row near a node that it connects to, without leaving its group. */
-function insertNode(id: string, rows: Rows, layout: DiagramLayout): void {
+function insertNode(id: string, rows: Rows, graph: Graph): void {
   const placed = rows.flat()
-  const parent = listParents(id, buildGroupTrees(layout)).find(({ nodes }) => placed.some(other => nodes.has(other)))
-  const isSibling = (other: string): boolean => parent?.nodes.has(other) ?? true
+  const isIn = (group: GraphNode, other: string): boolean => listAncestors(graph.nodes, other).includes(group)
+  const parent = listAncestors(graph.nodes, id).findLast(group => placed.some(other => isIn(group, other)))
+  const isSibling = (other: string): boolean => !parent || isIn(parent, other)
 
   // A row that interrupts the group would be drawn inside it.
   const siblingRows = rows.filter(row => row.some(isSibling))
@@ -31,7 +27,7 @@ function insertNode(id: string, rows: Rows, layout: DiagramLayout): void {
     return
   }
 
-  const neighbours = layout.edges.flatMap(({ from, to }) => (from === id || to === id ? [from, to] : []))
+  const neighbours = graph.edges.flatMap(({ from, to }) => (from === id || to === id ? [from, to] : []))
   const neighbourRow = rows.findIndex(row => row.some(other => neighbours.includes(other)))
   const getCost = (row: string[]): number => row.length + Math.max(1, Math.abs(rows.indexOf(row) - neighbourRow))
 
@@ -40,12 +36,13 @@ function insertNode(id: string, rows: Rows, layout: DiagramLayout): void {
 }
 
 /** Adds the nodes that `%% rows` omits, so that a diagram is still drawn after its author adds one. */
-export function completeRows(source: string, layout: DiagramLayout): { rows: Rows; notice?: DiagramNotice } {
+export function completeRows(source: string, graph: Graph): { rows: Rows; notice?: DiagramNotice } {
   const rows = parseRows(source)
-  const unplaced = listUnplacedNodes(rows, layout)
-  if (rows.length === 0 || unplaced.length === 0) return { rows }
+  validateRows(rows, graph)
+  const unplaced = listUnplacedNodes(rows, graph)
+  if (unplaced.length === 0) return { rows }
 
-  for (const id of unplaced) insertNode(id, rows, layout)
+  for (const id of unplaced) insertNode(id, rows, graph)
 
   const portrait = parseRows(source, 'portrait').flat()
   const isOmittedOnPhones = portrait.length > 0 && unplaced.some(id => !portrait.includes(id))

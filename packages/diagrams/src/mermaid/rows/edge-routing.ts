@@ -1,10 +1,7 @@
 import type { Position } from '#base/geometry'
-import type { LayoutEdge } from '../layout-types.ts'
-import type { PlacedNode, RowLayout } from './place-nodes.ts'
-import { LAYOUT_FONT_SIZE } from '../layout.ts'
-import { isRunningPod } from '../scale.ts'
+import type { GraphEdge } from '../flowchart/types.ts'
+import type { NodeInRow, RowLayout } from './place-nodes.ts'
 import { DETOUR_DEPTH } from './detour-lanes.ts'
-import { FONT_SIZES } from './place-nodes.ts'
 
 interface Area {
   left: number
@@ -22,7 +19,7 @@ const costs = { beside: 120, over: 2000, bend: 40 } as const
 const DOTS_DEPTH = 17
 
 /** Dots fan out from the side of their node. `depth` is their offset from the row's centre, negative above it. */
-function routeDotsAround(from: PlacedNode, to: PlacedNode, between: PlacedNode[], depth: number): Position[] {
+function routeDotsAround(from: NodeInRow, to: NodeInRow, between: NodeInRow[], depth: number): Position[] {
   const direction = Math.sign(to.x - from.x)
   const side = Math.sign(depth)
   const start = { x: from.x + (direction * from.width) / 2, y: from.y + side * from.height * 0.3 }
@@ -38,7 +35,7 @@ function routeDotsAround(from: PlacedNode, to: PlacedNode, between: PlacedNode[]
 }
 
 /** Routes edges between nodes in rows: straight if possible, otherwise around obstacles. */
-export function routeEdges(edges: LayoutEdge[], placed: RowLayout): Position[][] {
+export function routeEdges(edges: GraphEdge[], placed: RowLayout): Position[][] {
   const nodes = new Map(placed.nodes.map(node => [node.id, node]))
   const obstacles: (Area & { id?: string })[] = [
     ...placed.nodes.map(({ id, x, y, width, height }) => ({
@@ -49,10 +46,10 @@ export function routeEdges(edges: LayoutEdge[], placed: RowLayout): Position[][]
       bottom: y + height / 2,
     })),
     ...placed.groups
-      .filter(({ label }) => label.lines.length)
-      .map(({ x, y, label }) => ({
+      .filter(({ lines }) => lines.length)
+      .map(({ x, y, text }) => ({
         left: x,
-        right: x + 18 + (label.width * FONT_SIZES.name) / LAYOUT_FONT_SIZE,
+        right: x + 18 + text.width,
         top: y + 4,
         bottom: y + 26,
       })),
@@ -76,16 +73,13 @@ export function routeEdges(edges: LayoutEdge[], placed: RowLayout): Position[][]
     )
   }
   /** The x positions where an edge may leave a node, centre first. */
-  const listPorts = (node: PlacedNode): number[] => {
-    const reach =
-      isRunningPod(node) || ['ellipse', 'diamond', 'hexagon'].includes(node.shape)
-        ? 0
-        : Math.max(0, node.width / 2 - 12)
+  const listPorts = (node: NodeInRow): number[] => {
+    const reach = ['pod', 'ellipse', 'diamond', 'hexagon'].includes(node.shape) ? 0 : Math.max(0, node.width / 2 - 12)
     const steps = Math.floor(reach / 4)
     return Array.from({ length: 2 * steps + 1 }, (_, at) => node.x + (at % 2 ? 1 : -1) * Math.ceil(at / 2) * 4)
   }
 
-  function routeWithinRow(from: PlacedNode, to: PlacedNode, edge: LayoutEdge): Position[] {
+  function routeWithinRow(from: NodeInRow, to: NodeInRow, edge: GraphEdge): Position[] {
     const [left, right] = from.x < to.x ? [from, to] : [to, from]
     const between = placed.nodes.filter(
       ({ row, x }) => row === from.row && x > left.x + left.width / 2 && x < right.x - right.width / 2,
@@ -111,11 +105,11 @@ export function routeEdges(edges: LayoutEdge[], placed: RowLayout): Position[][]
     ]
   }
 
-  function routeDown(upper: PlacedNode, lower: PlacedNode): Position[] {
+  function routeDown(upper: NodeInRow, lower: NodeInRow): Position[] {
     const [top, bottom] = [upper.y + upper.height / 2, lower.y - lower.height / 2]
     const ends = [upper.id, lower.id]
     const narrow = upper.width < lower.width ? upper : lower
-    const reach = (node: PlacedNode) => Math.max(0, node.width / 2 - 12)
+    const reach = (node: NodeInRow) => Math.max(0, node.width / 2 - 12)
     const wide = narrow === upper ? lower : upper
     let best: { cost: number; way: Position[] } = { cost: Infinity, way: [] }
     const consider = (cost: number, way: Position[]) => {
@@ -154,7 +148,7 @@ export function routeEdges(edges: LayoutEdge[], placed: RowLayout): Position[][]
   }
 
   /** A group counts as a node in its row that is nearest to the edge's other end. */
-  function findEnd(id: string, otherId: string): PlacedNode {
+  function findEnd(id: string, otherId: string): NodeInRow {
     const group = placed.groups.find(group => group.id === id)
     if (!group) return nodes.get(id)!
     const other = nodes.get(otherId) ?? placed.groups.find(group => group.id === otherId)!
@@ -166,9 +160,9 @@ export function routeEdges(edges: LayoutEdge[], placed: RowLayout): Position[][]
     return { ...nearest!, ...box, ...(isBeside && { y: nearest!.y, height: nearest!.height }) }
   }
 
-  const routes = new Map<LayoutEdge, Position[]>()
+  const routes = new Map<GraphEdge, Position[]>()
   // Route the most constrained edges first.
-  const getMinNodeWidth = ({ from, to }: LayoutEdge) => Math.min(nodes.get(from)?.width ?? 0, nodes.get(to)?.width ?? 0)
+  const getMinNodeWidth = ({ from, to }: GraphEdge) => Math.min(nodes.get(from)?.width ?? 0, nodes.get(to)?.width ?? 0)
   for (const edge of [...edges].sort((a, b) => getMinNodeWidth(a) - getMinNodeWidth(b))) {
     const from = findEnd(edge.from, edge.to)
     const to = findEnd(edge.to, edge.from)

@@ -1,11 +1,11 @@
 /** Measures the width that bands need, and shares the available width among their groups and nodes. */
-import type { LayoutGroup, LayoutNode } from '../layout-types.ts'
 import type { Band, BandColumn, ColumnBand, NodeRun } from './build-bands.ts'
+import type { RowNode } from './measure.ts'
 import type { RowFontSizes } from './metrics.ts'
+import type { RowGroup } from './row-graph.ts'
 import { sum } from '#compiler/sum'
-import { LAYOUT_FONT_SIZE } from '../layout.ts'
-import { getContentWidth, isRunningPod } from '../scale.ts'
-import { FONT_SIZES, SPACING } from './metrics.ts'
+import { getSymbolWidth } from '../stage/measure.ts'
+import { SPACING } from './metrics.ts'
 
 interface HorizontalSpan {
   x: number
@@ -13,7 +13,7 @@ interface HorizontalSpan {
 }
 
 /** `x` is the centre of a node, or the left side of a group. */
-type HorizontalPlacement = [item: LayoutNode | LayoutGroup, span: HorizontalSpan]
+type HorizontalPlacement = [item: RowNode | RowGroup, span: HorizontalSpan]
 
 interface BandOptions {
   fontSizes: RowFontSizes
@@ -21,17 +21,15 @@ interface BandOptions {
   prefersEqualWidths: boolean
 }
 
-function canStretch(node: LayoutNode): boolean {
-  return (
-    !isRunningPod(node) && !node.classes.includes('compact') && !['ellipse', 'diamond', 'hexagon'].includes(node.shape)
-  )
+function canStretch(node: RowNode): boolean {
+  return !node.classes.includes('compact') && !['pod', 'ellipse', 'diamond', 'hexagon'].includes(node.shape)
 }
 
-function measureNode(node: LayoutNode, fontSize: number, podSize: number): number {
-  if (isRunningPod(node)) return fontSize * podSize
+function measureNode(node: RowNode, fontSize: number, podSize: number): number {
+  if (node.shape === 'pod') return fontSize * podSize
 
   const padding = node.shape === 'diamond' || node.shape === 'ellipse' ? 2.4 : 0.9
-  return getContentWidth(node, fontSize / LAYOUT_FONT_SIZE) + fontSize * padding
+  return getSymbolWidth(node, fontSize) + fontSize * (node.labelWidth + padding)
 }
 
 function measureRun({ metrics, row, nodes, gaps }: NodeRun, fontSizes: RowFontSizes): number {
@@ -44,7 +42,7 @@ function measureRun({ metrics, row, nodes, gaps }: NodeRun, fontSizes: RowFontSi
 function measureColumn(column: BandColumn, fontSizes: RowFontSizes): number {
   if (column.kind === 'nodes') return Math.max(column.minWidth, ...column.runs.map(run => measureRun(run, fontSizes)))
 
-  const labelWidth = (column.group.label.width * FONT_SIZES.name) / LAYOUT_FONT_SIZE + column.padding
+  const labelWidth = column.group.text.width + column.padding
   return Math.max(labelWidth, measureWidth(column.bands, fontSizes)) + 2 * column.padding
 }
 
@@ -114,7 +112,7 @@ function spreadGaps({ metrics, gaps }: NodeRun, spare: number): number[] {
 /** Fills the span by stretching the nodes in proportion. If none can stretch, spaces them evenly. */
 function placeRun(run: NodeRun, span: HorizontalSpan, fontSizes: RowFontSizes): HorizontalPlacement[] {
   const { metrics, nodes, row } = run
-  const measure = (node: LayoutNode): number => measureNode(node, fontSizes[row]!, metrics.podSize)
+  const measure = (node: RowNode): number => measureNode(node, fontSizes[row]!, metrics.podSize)
   const spare = span.width - measureRun(run, fontSizes)
 
   const stretchableWidth = sum(nodes.filter(canStretch).map(measure))

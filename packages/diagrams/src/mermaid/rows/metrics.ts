@@ -1,6 +1,9 @@
 /** Font size range for nodes, and the font size of group labels. */
 export const FONT_SIZES = { most: 21, least: 12, name: 18 } as const
 
+/** Around a diagram, in px. */
+export const MARGIN = 2
+
 /** In px. */
 export const SPACING = {
   betweenNodes: 10,

@@ -1,56 +1,63 @@
-import type { DiagramLayout, LayoutEdge, LayoutGroup, LayoutNode } from '../layout-types.ts'
+import type { Box, Graph, GraphEdge, Size } from '../flowchart/types.ts'
+import type { RowNode } from './measure.ts'
 import type { RowFontSizes } from './metrics.ts'
 import type { Rows } from './parse.ts'
-import type { RowGraph } from './row-graph.ts'
+import type { RowGraph, RowGroup } from './row-graph.ts'
 import type { VerticalSpan } from './vertical-layout.ts'
-import { findSymbol, isRunningPod, margin } from '../scale.ts'
+import { findSymbol } from '../shapes.ts'
 import { buildBands } from './build-bands.ts'
 import { getLaneOffsets, measureLanes } from './detour-lanes.ts'
 import { fitFontSizes } from './fit-font-sizes.ts'
 import { measureWidth, placeBands } from './horizontal-layout.ts'
-import { DEFAULT_METRICS, MAP_METRICS } from './metrics.ts'
+import { DEFAULT_METRICS, MAP_METRICS, MARGIN } from './metrics.ts'
 import { buildRowGraph } from './row-graph.ts'
 import { getGroupSpan, getRowSpacing, measureHeight, measureRowHeights, stackRows } from './vertical-layout.ts'
 
-export { FONT_SIZES } from './metrics.ts'
-
-/** A placed node, in slide px. `x` and `y` are its centre, `type` its font size. */
-export interface PlacedNode extends LayoutNode {
+export interface NodeInRow extends RowNode, Box {
   row: number
-  type: number
+  fontSize: number
 }
 
+/** `x` and `y` are its top left corner. */
+export type PlacedGroup = RowGroup & Box
+
 export interface RowLayout {
-  nodes: PlacedNode[]
-  groups: LayoutGroup[]
+  nodes: NodeInRow[]
+  groups: PlacedGroup[]
   /** The vertical gap below each row. `lanes` is the height that labelled detours take in it. */
   channels: { top: number; bottom: number; lanes: number }[]
   /** Of the labelled detours in all rows. */
-  laneOffsets: Map<LayoutEdge, number>
+  laneOffsets: Map<GraphEdge, number>
   width: number
   height: number
 }
 
 /** A node is as tall as its row, except a running pod, which keeps its shape. */
-function centerInRow(node: LayoutNode, graph: RowGraph, rowSpans: VerticalSpan[], fontSizes: RowFontSizes): PlacedNode {
+function centerInRow(
+  node: RowNode,
+  graph: RowGraph,
+  rowSpans: VerticalSpan[],
+  fontSizes: RowFontSizes,
+): Omit<NodeInRow, 'x' | 'width'> {
   const row = graph.rowById.get(node.id)!
   const span = rowSpans[row]!
   const fontSize = fontSizes[row]!
-  const height = isRunningPod(node) ? Math.min(span.height + 4, fontSize * graph.metrics.podSize) : span.height
+  const height = node.shape === 'pod' ? Math.min(span.height + 4, fontSize * graph.metrics.podSize) : span.height
 
-  return { ...node, row, type: fontSize, y: span.y + span.height / 2, height }
+  return { ...node, row, fontSize, y: span.y + span.height / 2, height }
 }
 
 /**
  * Places nodes in rows. Each row fills its group's width unless edges must pass beside it. Fonts are as large as the
  * widest row allows. `rows` must name each node exactly once.
  */
-export function placeInRows(layout: DiagramLayout, rows: Rows, size: { width: number; height: number }): RowLayout {
-  const metrics = layout.nodes.some(node => node.isOnMap) ? MAP_METRICS : DEFAULT_METRICS
-  const graph = buildRowGraph(layout, rows, metrics)
+export function placeNodes(flowchart: Graph, rows: Rows, size: Size): RowLayout {
+  const metrics = flowchart.nodes.some(node => node.isOnMap) ? MAP_METRICS : DEFAULT_METRICS
+  const graph = buildRowGraph(flowchart, rows, metrics)
+  const nodes = [...graph.nodeById.values()]
   const bands = buildBands(graph, graph.root)
   const spacing = getRowSpacing(graph)
-  const innerWidth = size.width - 2 * margin
+  const innerWidth = size.width - 2 * MARGIN
 
   const fontSizes = fitFontSizes(rows.length, metrics.maxFontSize, candidate => {
     const width = measureWidth(bands, candidate)
@@ -58,20 +65,20 @@ export function placeInRows(layout: DiagramLayout, rows: Rows, size: { width: nu
     return Math.max(0, width - innerWidth) + Math.max(0, height - size.height)
   })
 
-  const prefersEqualWidths = !layout.nodes.some(({ classes }) => findSymbol(classes))
+  const prefersEqualWidths = !nodes.some(({ classes }) => findSymbol(classes))
   const horizontalSpans = new Map(
-    placeBands(bands, { x: margin, width: innerWidth }, { fontSizes, prefersEqualWidths }),
+    placeBands(bands, { x: MARGIN, width: innerWidth }, { fontSizes, prefersEqualWidths }),
   )
   const { rowSpans, bottom } = stackRows(measureRowHeights(graph, fontSizes), spacing, size.height)
 
   return {
-    nodes: layout.nodes.map(node => ({
+    nodes: nodes.map(node => ({
       ...centerInRow(node, graph, rowSpans, fontSizes),
-      ...horizontalSpans.get(node),
+      ...horizontalSpans.get(node)!,
     })),
     groups: graph.groups.map(box => ({
       ...box.group,
-      ...horizontalSpans.get(box.group),
+      ...horizontalSpans.get(box.group)!,
       ...getGroupSpan(graph, box, rowSpans),
     })),
     channels: rowSpans.map(({ y, height }, row) => ({
@@ -81,6 +88,6 @@ export function placeInRows(layout: DiagramLayout, rows: Rows, size: { width: nu
     })),
     laneOffsets: new Map(rows.flatMap((_, row) => [...getLaneOffsets(graph, row)])),
     width: size.width,
-    height: bottom + margin,
+    height: bottom + MARGIN,
   }
 }

@@ -1,11 +1,10 @@
 /** Stacks the rows, with room between them for edges, and for the labels and borders of groups. */
-import type { LayoutNode } from '../layout-types.ts'
+import type { GraphNode } from '../flowchart/types.ts'
 import type { RowFontSizes } from './metrics.ts'
-import type { GroupTree } from './parse.ts'
-import type { RowGraph } from './row-graph.ts'
+import type { GroupTree, RowGraph } from './row-graph.ts'
 import { sum } from '#compiler/sum'
-import { margin } from '../scale.ts'
 import { measureLanes } from './detour-lanes.ts'
+import { MARGIN } from './metrics.ts'
 import { getFirstRow, getLastRow } from './row-graph.ts'
 
 /** The gap between two rows, in px. */
@@ -50,7 +49,7 @@ function getPaddingAbove(graph: RowGraph, boxes: GroupTree[], row: number): numb
 }
 
 function getTopPadding(graph: RowGraph, box: GroupTree): number {
-  const padding = box.group.label.lines.length > 0 ? graph.metrics.groupLabel : graph.metrics.groupPadding
+  const padding = box.group.lines.length > 0 ? graph.metrics.groupLabel : graph.metrics.groupPadding
   return padding + getPaddingAbove(graph, box.boxes, getFirstRow(graph, box))
 }
 
@@ -76,7 +75,8 @@ function getGapBelow({ metrics, edges, nodeById, rowById }: RowGraph, row: numbe
 
   // An edge that ends on a group has only the gap to show in.
   const endsOnGroup = passing.some(({ from, to }) => !nodeById.has(from) || !nodeById.has(to))
-  if (endsOnGroup || passing.some(({ label }) => label)) return { minHeight: ROW_GAPS.withLabels, canGrow: true }
+  if (endsOnGroup || passing.some(({ lines }) => lines.length > 0))
+    return { minHeight: ROW_GAPS.withLabels, canGrow: true }
 
   if (metrics.fixed && row === 0) return { minHeight: metrics.fixed.rowGap, canGrow: false }
 
@@ -95,12 +95,12 @@ export function getRowSpacing(graph: RowGraph): RowSpacing {
   return { topPaddings, bottomPaddings, gaps }
 }
 
-function measureNodeHeight({ classes, isOnMap, label, shape }: LayoutNode, fontSize: number, padding: number): number {
+function measureNodeHeight({ classes, isOnMap, lines, shape }: GraphNode, fontSize: number, padding: number): number {
   if (isOnMap && classes.includes('remark')) return MAP_REMARK_HEIGHT
 
   // A diamond only has room for text at its centre.
   const lineHeight = shape === 'diamond' ? 2.4 : 1.2
-  return label.lines.length * fontSize * lineHeight + fontSize * padding
+  return lines.length * fontSize * lineHeight + fontSize * padding
 }
 
 export function measureRowHeights({ metrics, rows, nodeById }: RowGraph, fontSizes: RowFontSizes): number[] {
@@ -111,7 +111,7 @@ export function measureRowHeights({ metrics, rows, nodeById }: RowGraph, fontSiz
 
 /** The height of the diagram with its margins, before any gap grows. */
 export function measureHeight(rowHeights: number[], { topPaddings, bottomPaddings, gaps }: RowSpacing): number {
-  return sum([...topPaddings, ...bottomPaddings, ...rowHeights, ...gaps.map(gap => gap.minHeight)]) + 2 * margin
+  return sum([...topPaddings, ...bottomPaddings, ...rowHeights, ...gaps.map(gap => gap.minHeight)]) + 2 * MARGIN
 }
 
 /** Shares the spare height among the gaps that have edges, and returns the height of each gap. */
@@ -129,7 +129,7 @@ export function stackRows(
 ): { rowSpans: VerticalSpan[]; bottom: number } {
   const gaps = stretchGaps(spacing.gaps, maxHeight - measureHeight(rowHeights, spacing))
   const rowSpans: VerticalSpan[] = []
-  let y: number = margin
+  let y: number = MARGIN
 
   for (const [row, height] of rowHeights.entries()) {
     y += spacing.topPaddings[row]!
@@ -140,11 +140,10 @@ export function stackRows(
   return { rowSpans, bottom: y }
 }
 
-/** A group spans its rows and its padding. Without nodes, it has no position. */
+/** A group spans its rows and its padding. */
 export function getGroupSpan(graph: RowGraph, box: GroupTree, rowSpans: VerticalSpan[]): VerticalSpan {
-  const first = rowSpans[getFirstRow(graph, box)]
-  const last = rowSpans[getLastRow(graph, box)]
-  if (!first || !last) return { y: Number.NaN, height: Number.NaN }
+  const first = rowSpans[getFirstRow(graph, box)]!
+  const last = rowSpans[getLastRow(graph, box)]!
 
   const y = first.y - getTopPadding(graph, box)
   return { y, height: last.y + last.height + getBottomPadding(graph, box) - y }

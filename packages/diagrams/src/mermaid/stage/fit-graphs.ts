@@ -1,23 +1,16 @@
 import type { FlowchartOptions } from './place-flowchart.ts'
-import type { Graph, Placement, Size } from './types.ts'
+import type { Graph, Placement, Size } from '../flowchart/types.ts'
 import { getMarkerSize } from '../convert-state-diagram.ts'
 import { STAGE } from '../svg-utils.ts'
-import { findTurnedGroups, listLinks } from './list-links.ts'
-import { getSmallSize } from './measure.ts'
+import { listLinks } from './list-links.ts'
 import { placeFlowcharts } from './place-flowchart.ts'
 import { placeGrids } from './place-grid.ts'
 
 /** Best first. Each group is tried in both directions before the next. */
 const FONT_SIZES = [[30, 28, 26, 24, 22, 20], [18], [16]]
-const ROTATED = { TB: 'LR', BT: 'RL', LR: 'TB', RL: 'BT' } as const
-/** Best first. Below 16 px, the gaps and arrowheads shrink with the text. */
-const SMALL_SIZES = [
-  ...[24, 22, 20, 18, 16].map(fontSize => ({ fontSize, scale: 1 })),
-  ...[15, 14, 13, 12, 11, 10].map(size => ({ fontSize: 16, scale: size / 16 })),
-]
+export const ROTATED = { TB: 'LR', BT: 'RL', LR: 'TB', RL: 'BT' } as const
 /** The widths at which labels wrap, in em. */
-const TEXT_WIDTHS = [10, 6.5, 4.5]
-const DESCRIPTION_WIDTHS = [14, 11.5, 9.5, 6.5]
+export const TEXT_WIDTHS = [10, 6.5, 4.5]
 /** More than the stage can hold. Trying would only take time. */
 const MAX_PARTS = 70
 
@@ -48,7 +41,7 @@ function createCachedPlacer(series: Graph[]): (options: FlowchartOptions) => Pro
   }
 }
 
-function fitsInto(room: Size, placements: Placement[] | undefined): placements is Placement[] {
+export function fitsInto(room: Size, placements: Placement[] | undefined): placements is Placement[] {
   return (
     placements !== undefined && placements[0]!.width <= room.width + 0.5 && placements[0]!.height <= room.height + 0.5
   )
@@ -82,7 +75,7 @@ function foldChain(series: Graph[]): Graph[] | undefined {
 }
 
 /** Gives spare room to equal widths, and then to the boxes and gaps. */
-async function fillRoom(
+export async function fillRoom(
   series: Graph[],
   options: FlowchartOptions,
   placed: Placement[],
@@ -149,62 +142,6 @@ export async function fitGraphs(
         if (found) return fillRoom(series, found.options, found.placed, room)
       }
     }
-  }
-  return undefined
-}
-
-/**
- * Like `fitGraphs`, but with smaller text. Returns undefined unless it exceeds `minFontSize`.
- * @param series flowcharts with the same nodes
- * @param minFontSize in px
- * @param wraps whether to wrap them into rows
- * @param maxHeight in px
- */
-export async function fitOversized(
-  series: Graph[],
-  minFontSize: number,
-  wraps: boolean,
-  maxHeight?: number,
-): Promise<Placement[] | undefined> {
-  if (isTooLargeForStage(series[0]!)) return undefined
-
-  const wanted = series[0]!.direction!
-  const direction = wraps && wanted !== 'RL' ? 'LR' : wanted
-  const sizes = SMALL_SIZES.filter(({ fontSize, scale }) => fontSize * scale > minFontSize && (wraps || fontSize <= 18))
-  const widths = series[0]!.hasDescriptions ? DESCRIPTION_WIDTHS : TEXT_WIDTHS
-  const sideNames = findTurnedGroups(series).size > 0 ? [{ hasSideNames: true }] : []
-  const place = createCachedPlacer(series)
-
-  for (const { fontSize, scale } of sizes) {
-    const height = maxHeight ?? (fontSize > 20 ? STAGE.height : STAGE.fullHeight)
-    const room = { width: STAGE.width / scale, height: height / scale }
-    const shapes = wraps ? [{ rowWidth: room.width }] : [{}, ...sideNames]
-    const attempts = shapes.flatMap(shape =>
-      widths.map(ems => ({ direction, fontSize, textWidth: ems * fontSize, ...shape })),
-    )
-
-    for (const options of attempts) {
-      const placed = await place(options)
-      if (!fitsInto(room, placed)) continue
-
-      // Growing into the space of a closing line would shrink the text on a slide that has one.
-      const filledHeight = Math.max(placed[0]!.height, Math.min(height, STAGE.height) / scale)
-      const filled = await fillRoom(series, options, placed, { ...room, height: filledHeight })
-      return filled.map(placement => ({ ...placement, scale }))
-    }
-  }
-  return undefined
-}
-
-/** Lays out a flowchart with descriptions top-down, in a column of any height. Returns undefined if its text would be too small. */
-export async function fitIntoColumn(graph: Graph, width: number, minFontSize: number): Promise<Placement | undefined> {
-  if (isTooLargeForStage(graph)) return undefined
-
-  const fontSize = 18
-  for (const ems of DESCRIPTION_WIDTHS) {
-    const [placement] = (await placeFlowcharts([graph], { direction: 'TB', fontSize, textWidth: ems * fontSize })) ?? []
-    const scale = placement ? Math.min(1, width / placement.width) : 0
-    if (getSmallSize(fontSize) * scale >= minFontSize) return { ...placement!, scale }
   }
   return undefined
 }

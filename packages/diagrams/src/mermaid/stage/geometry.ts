@@ -1,5 +1,5 @@
 import type { Position } from '#base/geometry'
-import type { Box, PlacedEdge, PlacedNode, Size, TextBlock } from './types.ts'
+import type { Box, PlacedEdge, PlacedNode, Size, TextBlock } from '../flowchart/types.ts'
 import { findOutlinePoint } from '../outline.ts'
 
 export const CORNER_RADIUS = 12
@@ -19,6 +19,12 @@ export function crosses(points: Position[], box: Box, margin: number): boolean {
     })
     return Math.max(0, xs![0]!, ys![0]!) < Math.min(1, xs![1]!, ys![1]!)
   })
+}
+
+export function findLongestSegment(points: Position[]): [Position, Position] {
+  const segments = points.slice(1).map((end, index): [Position, Position] => [points[index]!, end])
+  const measure = ([start, end]: [Position, Position]) => Math.hypot(end.x - start.x, end.y - start.y)
+  return segments.sort((a, b) => measure(b) - measure(a))[0]!
 }
 
 /** Moves both ends of a line from the nodes' bounding boxes to their outlines. */

@@ -1,4 +1,4 @@
-import type { Graph, PlacedNode, Placement } from './types.ts'
+import type { Graph, PlacedNode, Placement } from '../flowchart/types.ts'
 import { isTooLargeForStage } from './fit-graphs.ts'
 import { placeFlowcharts } from './place-flowchart.ts'
 

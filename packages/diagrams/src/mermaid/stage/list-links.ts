@@ -1,4 +1,4 @@
-import type { Direction, Graph, GraphEdge, GraphNode } from './types.ts'
+import type { Direction, Graph, GraphEdge, GraphNode } from '../flowchart/types.ts'
 
 /** An arrow, with its version in each graph of the series that has it. */
 export interface Link {
@@ -13,6 +13,14 @@ export interface Link {
   isReturn?: boolean
 }
 
+const INVISIBLE_EDGE: Omit<GraphEdge, 'from' | 'to'> = {
+  lines: [],
+  heads: ['none', 'none'],
+  dashed: false,
+  thick: false,
+  isInvisible: true,
+}
+
 /** Lists the groups around a node, outermost first. */
 export function listAncestors<T extends Pick<GraphNode, 'id' | 'parent'>>(nodes: T[], id: string): T[] {
   const { parent } = nodes.find(node => node.id === id)!
@@ -23,6 +31,21 @@ export function listAncestors<T extends Pick<GraphNode, 'id' | 'parent'>>(nodes:
 export function listMembers(nodes: GraphNode[], parent?: string): GraphNode[] {
   const members = nodes.filter(node => node.parent === parent)
   return [...members.filter(node => node.isGroup).toReversed(), ...members.filter(node => !node.isGroup)]
+}
+
+/** If no arrow orders the members of a group with a `direction`, unseen ones put them in the order of the source. */
+export function chainMembers(group: GraphNode, { nodes, edges }: Pick<Graph, 'nodes' | 'edges'>): GraphEdge[] {
+  const members = listMembers(nodes, group.id)
+  const findMember = (id: string): GraphNode | undefined =>
+    members.find(member => member.id === id || listAncestors(nodes, id).includes(member))
+  if (edges.some(({ from, to }) => findMember(from) !== findMember(to))) return []
+
+  return members.slice(1).map(({ id }, i) => ({ ...INVISIBLE_EDGE, from: members[i]!.id, to: id }))
+}
+
+export function addMemberChains(graph: Graph): Graph {
+  const chains = graph.nodes.flatMap(node => (node.direction ? chainMembers(node, graph) : []))
+  return { ...graph, edges: [...graph.edges, ...chains] }
 }
 
 /** Finds the group whose `direction` applies to an arrow. */

@@ -1,9 +1,13 @@
-import type { GraphEdge, GraphNode, Size, TextBlock } from './types.ts'
+import type { GraphEdge, GraphNode, Size, TextBlock } from '../flowchart/types.ts'
 import { wrapPieces } from '#base/lines'
-import { findSymbol, symbolGap, symbolSize } from '../scale.ts'
+import { findSymbol } from '../shapes.ts'
 import { FONT_WEIGHTS, measureLabel } from '../text-metrics.ts'
 
 export const LINE_HEIGHT = 1.22
+
+/** The size of a symbol, and the space after it, in em. */
+export const SYMBOL_SIZE = 1.12
+const SYMBOL_GAP = 0.42
 
 /** The size of subtitles, arrow labels and group names. */
 export function getSmallSize(fontSize: number): number {
@@ -44,7 +48,7 @@ export function isPlain({ classes, isGroup }: GraphNode): boolean {
 
 /** The space that a node's symbol takes before its text. */
 export function getSymbolWidth(node: GraphNode, fontSize: number): number {
-  return findSymbol(node.classes) && node.shape !== 'pod' ? fontSize * (symbolSize + symbolGap) : 0
+  return findSymbol(node.classes) && node.shape !== 'pod' && !node.isOnMap ? fontSize * (SYMBOL_SIZE + SYMBOL_GAP) : 0
 }
 
 /** Wraps the label of an arrow or the name of a group. */

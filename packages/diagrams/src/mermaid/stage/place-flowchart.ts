@@ -12,11 +12,19 @@ import type {
   Placement,
   Size,
   TextBlock,
-} from './types.ts'
+} from '../flowchart/types.ts'
 import { getMarkerSize } from '../convert-state-diagram.ts'
-import { attachEnds, crosses, GROUP_PADDING, placeGroupName, placeLabel, slideLabel } from './geometry.ts'
+import {
+  attachEnds,
+  crosses,
+  findLongestSegment,
+  GROUP_PADDING,
+  placeGroupName,
+  placeLabel,
+  slideLabel,
+} from './geometry.ts'
 import { layOutGroups } from './lay-out-groups.ts'
-import { findTurnedGroups, listAncestors, listLinks, listMembers } from './list-links.ts'
+import { addMemberChains, findTurnedGroups, listAncestors, listLinks, listMembers } from './list-links.ts'
 import { getSmallSize, isPlain, measureBox, measureNodeText, measureSmallText } from './measure.ts'
 import { createPort } from './run-elk.ts'
 import { wrapRows } from './wrap-rows.ts'
@@ -32,6 +40,28 @@ const DIRECTIONS = {
 /** In em. A narrower description would have a word or two per line. */
 const DESCRIPTION_WIDTH = 9.5
 
+/** In px. Arrows run `betweenRanks`, and turn `beforeNode` or, if they end in a cross, 10 px earlier. */
+const SPACINGS = {
+  wide: {
+    betweenRanks: 48,
+    beforeNode: 26,
+    betweenNodes: 16,
+    besideNode: 22,
+    betweenEdges: 16,
+    padding: 16,
+    minWidth: 80,
+  },
+  tight: {
+    betweenRanks: 28,
+    beforeNode: 20,
+    betweenNodes: 10,
+    besideNode: 12,
+    betweenEdges: 10,
+    padding: 10,
+    minWidth: 48,
+  },
+}
+
 export interface FlowchartOptions {
   direction: Direction
   fontSize: number
@@ -42,6 +72,10 @@ export interface FlowchartOptions {
   /** What is added to the smallest boxes and gaps. */
   box?: Size
   gap?: Size
+  /** Saves room: each box has its own size, and the gaps are narrow. */
+  isTight?: boolean
+  /** The most nodes in one rank. */
+  rankLimit?: number
   /** A horizontal chart wraps into rows of this width. */
   rowWidth?: number
   /** Puts the names of horizontal turned groups at their left, which saves height. */
@@ -56,6 +90,10 @@ interface Chart {
   links: Link[]
   turned: Map<string, Direction>
   options: FlowchartOptions
+}
+
+function getSpacing({ isTight }: FlowchartOptions): (typeof SPACINGS)['wide'] {
+  return isTight ? SPACINGS.tight : SPACINGS.wide
 }
 
 function getLargest(sizes: Size[]): Size {
@@ -82,7 +120,8 @@ function getDirection({ turned, options }: Chart, owner?: string): Direction {
 /** Gives the boxes one height and one width, or one per rank. A group's size is that of its name. */
 function sizeNodes(chart: Chart): Map<string, Size> {
   const { series, links, options } = chart
-  const { fontSize, isEven, box = { width: 0, height: 0 } } = options
+  const { fontSize, isEven, isTight, box = { width: 0, height: 0 } } = options
+  const { padding, minWidth } = getSpacing(options)
   const ranks = new Map<string, number>()
   const getRank = (id: string): number => {
     const before = (): number[] =>
@@ -94,18 +133,23 @@ function sizeNodes(chart: Chart): Map<string, Size> {
     const marker = getMarkerSize(id, /L/.test(getDirection(chart, findOwner(chart, id))))
     const sizes = versions.map(node => {
       const text = measureText(node, series[0]!, options)
-      return marker ?? (node.isGroup ? text : measureBox(node, text, fontSize, 16))
+      return marker ?? (node.isGroup ? text : measureBox(node, text, fontSize, padding))
     })
     const hasOwnSize = (node: GraphNode): boolean =>
       node.isGroup || isPlain(node) || ['diamond', 'pod'].includes(node.shape) || node.classes.includes('remark')
     return { id, ...getLargest(sizes), isBox: !marker && !versions.every(hasOwnSize) }
   })
   const boxes = nodes.filter(({ isBox }) => isBox)
+  // Equal widths in a rank take room only where its boxes are side by side.
+  const hasOwnWidths = isTight && !/L/.test(options.direction)
+  const sharesWidth = (id: string, other: string): boolean =>
+    isEven || (hasOwnWidths ? id === other : getRank(id) === getRank(other))
   const getWidth = (id: string): number =>
-    Math.max(80, ...boxes.map(other => (isEven || getRank(other.id) === getRank(id) ? other.width : 0))) + box.width
+    Math.max(minWidth, ...boxes.map(other => (sharesWidth(id, other.id) ? other.width : 0))) + box.width
   const least = getLargest(boxes).height
   const height = Math.max(least, Math.min(least + box.height, 132, ...boxes.map(({ id }) => 0.8 * getWidth(id))))
-  const getHeight = (own: number): number => (series[0]!.hasDescriptions ? Math.min(own + box.height, height) : height)
+  const getHeight = (own: number): number =>
+    isTight || series[0]!.hasDescriptions ? Math.min(own + box.height, height) : height
   return new Map(
     nodes.map(node => [node.id, node.isBox ? { width: getWidth(node.id), height: getHeight(node.height) } : node]),
   )
@@ -122,26 +166,31 @@ function hasLabels({ links }: Chart, owner?: string): boolean {
 
 /** ELK's direction and gaps, for the chart or inside a turned group. */
 function createSpacing(chart: Chart, owner?: string): Record<string, string> {
-  const { gap = { width: 0, height: 0 } } = chart.options
+  const { gap = { width: 0, height: 0 }, rankLimit } = chart.options
+  const { betweenRanks, beforeNode, betweenNodes, besideNode, betweenEdges } = getSpacing(chart.options)
   const direction = getDirection(chart, owner)
   const [along, beside] = /L/.test(direction) ? [gap.width, gap.height] : [gap.height, gap.width]
   // A turned group adds its frame and name to the height, so vertical arrows are shorter.
-  const length = chart.turned.size > 0 && !/L/.test(direction) ? 34 : 48
+  const length = chart.turned.size > 0 && !/L/.test(direction) ? Math.min(34, betweenRanks) : betweenRanks
   const isLabelled = hasLabels(chart, owner)
   const hasCrosses = chart.series.some(graph => graph.edges.some(({ heads }) => heads.includes('cross')))
 
   return {
     'elk.direction': DIRECTIONS[direction][0],
     'layered.spacing.nodeNodeBetweenLayers': `${isLabelled ? (length + along) / 2 : length + along}`,
-    'layered.spacing.edgeNodeBetweenLayers': `${(hasCrosses ? 36 : 26) + along / (isLabelled ? 4 : 2)}`,
-    'layered.spacing.edgeEdgeBetweenLayers': '16',
-    'spacing.nodeNode': `${16 + beside}`,
-    'spacing.edgeNode': `${22 + beside / 4}`,
-    'spacing.edgeEdge': '16',
+    'layered.spacing.edgeNodeBetweenLayers': `${beforeNode + (hasCrosses ? 10 : 0) + along / (isLabelled ? 4 : 2)}`,
+    'layered.spacing.edgeEdgeBetweenLayers': `${betweenEdges}`,
+    'spacing.nodeNode': `${betweenNodes + beside}`,
+    'spacing.edgeNode': `${besideNode + beside / 4}`,
+    'spacing.edgeEdge': `${betweenEdges}`,
     'spacing.edgeLabel': '6',
     'spacing.nodeSelfLoop': '30',
     'layered.nodePlacement.bk.fixedAlignment': 'BALANCED',
     'layered.edgeLabels.sideSelection': 'ALWAYS_UP',
+    ...(rankLimit && {
+      'layered.layering.strategy': 'COFFMAN_GRAHAM',
+      'layered.layering.coffmanGraham.layerBound': `${rankLimit}`,
+    }),
   }
 }
 
@@ -290,12 +339,6 @@ function hasCrossedLoopLabel({ edges }: Placement): boolean {
   return labels.some(label => edges.some(({ points }) => crosses(points, label, 0)))
 }
 
-function findLongestSegment(points: Position[]): Position[] {
-  const segments = points.slice(1).map((end, index): [Position, Position] => [points[index]!, end])
-  const measure = ([start, end]: [Position, Position]) => Math.hypot(end.x - start.x, end.y - start.y)
-  return segments.sort((a, b) => measure(b) - measure(a))[0]!
-}
-
 function isBetween(point: Position, a: Position, b: Position): boolean {
   return (['x', 'y'] as const).every(axis => (point[axis] - a[axis]) * (point[axis] - b[axis]) <= 1)
 }
@@ -323,7 +366,9 @@ function readPlacement(
       text: edge.lines.length > 0 ? { ...text, x: label?.x ?? 0, y: label?.y ?? 0 } : undefined,
     }
   })
-  const placement = { ...size, fontSize: options.fontSize, nodes, edges: placed.filter(edge => !edge.isInvisible) }
+  const edges = placed.filter(edge => !edge.isInvisible)
+  const look = options.isTight ? 'tight' : 'stage'
+  const placement: Placement = { ...size, look, fontSize: options.fontSize, nodes, edges }
   for (const edge of placement.edges) straighten(edge, placement)
   for (const edge of placement.edges) moveCrossedLabel(edge, placement)
   return placement
@@ -341,7 +386,8 @@ function applyRowWidth(
  * Lays out a series of flowcharts with the same nodes, each node at one position.
  * @returns undefined if ELK can't route the arrows
  */
-export async function placeFlowcharts(series: Graph[], options: FlowchartOptions): Promise<Placement[] | undefined> {
+export async function placeFlowcharts(graphs: Graph[], options: FlowchartOptions): Promise<Placement[] | undefined> {
+  const series = graphs.map(addMemberChains)
   const turned = findTurnedGroups(series, options.direction)
   const chart = { series, links: listLinks(series, turned), turned, options }
   const paddings = new Map<string, number[]>()
@@ -351,7 +397,7 @@ export async function placeFlowcharts(series: Graph[], options: FlowchartOptions
     if (!layout) return undefined
     const placements = series.map((_, position) => readPlacement(layout, chart, position))
     if (!options.separatesLoops && placements.some(hasCrossedLoopLabel))
-      return placeFlowcharts(series, { ...options, separatesLoops: true })
+      return placeFlowcharts(graphs, { ...options, separatesLoops: true })
 
     let isDone = true
     for (const { nodes, edges } of placements) {

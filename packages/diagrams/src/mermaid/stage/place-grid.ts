@@ -1,5 +1,5 @@
 import type { Position } from '#base/geometry'
-import type { Box, Graph, GraphEdge, GraphNode, PlacedEdge, PlacedNode, Placement, Size } from './types.ts'
+import type { Box, Graph, GraphEdge, GraphNode, PlacedEdge, PlacedNode, Placement, Size } from '../flowchart/types.ts'
 import { sum } from '#compiler/sum'
 import { attachEnds, crosses, GROUP_PADDING, placeGroupName, placeLabel } from './geometry.ts'
 import { getSymbolWidth, isPlain, measureBox, measureNodeText, measureSmallText } from './measure.ts'
@@ -244,7 +244,7 @@ function placeOne(series: Graph[], graph: Graph, fontSize: number, room: Size): 
     if (!name) return undefined
     group.text = name
   }
-  return { ...cells, fontSize, edges }
+  return { ...cells, look: 'stage', fontSize, edges }
 }
 
 /** Places a series of grids with the same rows and columns. Returns undefined unless all of them fit. */

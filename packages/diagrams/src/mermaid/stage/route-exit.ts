@@ -1,6 +1,6 @@
 /** Leads an arrow from a node to the border of a group that is already laid out. */
 import type { Position } from '#base/geometry'
-import type { Box } from './types.ts'
+import type { Box } from '../flowchart/types.ts'
 import { crosses, overlaps } from './geometry.ts'
 
 const SIDES = {

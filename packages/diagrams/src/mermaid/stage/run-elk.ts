@@ -1,6 +1,6 @@
 import type { ELK, ElkExtendedEdge, ElkNode, ElkPort, ElkShape } from 'elkjs/lib/elk-api.js'
 import type { Position } from '#base/geometry'
-import type { Box, Size } from './types.ts'
+import type { Box, Size } from '../flowchart/types.ts'
 
 /** The nodes, and the arrows' lines and labels, by their IDs in ELK's input. */
 export interface ElkLayout extends Size {

@@ -3,7 +3,7 @@
  * with labels or groups too large for a slide.
  */
 import type { Position } from '#base/geometry'
-import type { Box, Placement } from './types.ts'
+import type { Box, Placement } from '../flowchart/types.ts'
 
 /** From a row to the arrows that turn beside it and run below it, and between those arrows, in px. */
 const TURN_GAP = 34

@@ -14,6 +14,8 @@ export interface GraphNode {
   isGroup?: boolean
   /** A group's own `direction`. */
   direction?: Direction
+  /** A node of the talk's maps of a cluster, on a slide, where a symbol doesn't fit beside its label. */
+  isOnMap?: boolean
   /** Its place in a grid, and the size of that grid. */
   cell?: { column: number; row: number; span: number; columns: number; rows: number }
 }
@@ -42,6 +44,8 @@ export interface Graph {
   hasSubtitles: boolean
   /** The subtitles are whole sentences, so each box has its own height. */
   hasDescriptions?: boolean
+  /** One of the talk's files, which has its own line breaks and CSS. */
+  isBuiltIn?: boolean
   nodes: GraphNode[]
   edges: GraphEdge[]
 }
@@ -56,11 +60,18 @@ export type Box = Position & Size
 
 export interface TextBlock extends Size {
   lines: { text: string; size: number; isSubtitle?: boolean }[]
+  isLeftAligned?: boolean
+  /** A rectangle behind it, which hides lines. */
+  ground?: Size
 }
 
 export interface PlacedNode extends GraphNode, Box {
   /** A group's text has its own position. */
   text: TextBlock & Partial<Position>
+  /** Replaces the placement's. */
+  fontSize?: number
+  /** Replaces the label in a quiz. */
+  number?: number
   /** Has no room for a badge outside its box. */
   isTight?: boolean
   /** The side on which a `plain` label has a bracket. */
@@ -74,9 +85,13 @@ export interface PlacedEdge extends GraphEdge {
 
 /** A graph at its final size, in px. */
 export interface Placement extends Size {
+  /** Sets the size of corners, badges and arrowheads. The first two are ELK's. */
+  look: 'stage' | 'tight' | 'rows' | 'map'
   fontSize: number
-  /** Shrinks the whole drawing. */
+  /** Resizes the whole drawing. */
   scale?: number
+  /** The slides around it have their nodes in the same places. */
+  isShared?: boolean
   nodes: PlacedNode[]
   edges: PlacedEdge[]
 }

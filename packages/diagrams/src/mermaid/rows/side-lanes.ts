@@ -1,16 +1,19 @@
 import type { Position } from '#base/geometry'
-import type { DiagramLayout, LayoutEdge } from '../layout-types.ts'
-import type { Rows } from '../rows/parse.ts'
-import type { PlacedNode, RowLayout } from '../rows/place-nodes.ts'
-import { routeEdges } from '../rows/edge-routing.ts'
-import { placeInRows } from '../rows/place-nodes.ts'
-import { margin } from '../scale.ts'
+import type { GraphEdge } from '../flowchart/types.ts'
+import type { NodeInRow, RowLayout } from './place-nodes.ts'
+import { routeEdges } from './edge-routing.ts'
+import { MARGIN } from './metrics.ts'
+
+interface RoutedLayout {
+  layout: RowLayout
+  routes: Position[][]
+}
 
 /** In px. */
 const LANE_WIDTH = 12
 
 /** Whether an edge passes behind an unrelated node. */
-function isHidden({ from, to }: LayoutEdge, route: Position[], { nodes }: RowLayout): boolean {
+function isHidden({ from, to }: GraphEdge, route: Position[], { nodes }: RowLayout): boolean {
   return route.some((point, at) => {
     const before = route[at - 1]
     return (
@@ -28,32 +31,29 @@ function isHidden({ from, to }: LayoutEdge, route: Position[], { nodes }: RowLay
   })
 }
 
-/** Places rows and routes edges in a narrow diagram. An edge that finds no gap runs in a lane on the left. */
-export function placeWithLanes(
-  layout: DiagramLayout,
-  rows: Rows,
-  size: { width: number; height: number },
-): { placed: RowLayout; ways: Position[][] } {
-  const plain = placeInRows(layout, rows, size)
-  const ways = routeEdges(layout.edges, plain)
-  const hidden = layout.edges.filter((edge, at) => isHidden(edge, ways[at]!, plain))
-  if (hidden.length === 0) return { placed: plain, ways }
+/** Moves the edges that find no gap to lanes on the left, and places the nodes again in the remaining width. */
+export function addSideLanes(
+  edges: GraphEdge[],
+  direct: RoutedLayout,
+  place: (width: number) => RowLayout,
+): RoutedLayout {
+  const hidden = edges.filter((edge, index) => isHidden(edge, direct.routes[index]!, direct.layout))
+  if (hidden.length === 0) return direct
 
+  const { width } = direct.layout
   const lanesWidth = hidden.length * LANE_WIDTH
-  const inner = placeInRows(layout, rows, { ...size, width: size.width - lanesWidth })
-  const isGrouped = ({ x, y }: PlacedNode) =>
-    inner.groups.some(group => x > group.x && x < group.x + group.width && y > group.y && y < group.y + group.height)
-  const isLeftmost = (node: PlacedNode) => inner.nodes.every(({ row, x }) => row !== node.row || x >= node.x)
+  const inner = place(width - lanesWidth)
+  const isLeftmost = (node: NodeInRow) => inner.nodes.every(({ row, x }) => row !== node.row || x >= node.x)
   const getRow = (id: string) => inner.nodes.find(node => node.id === id)!.row
-  const isPassed = ({ row }: PlacedNode) =>
+  const isPassed = ({ row }: NodeInRow) =>
     hidden.some(({ from, to }) => Math.min(getRow(from), getRow(to)) < row && Math.max(getRow(from), getRow(to)) > row)
   const placed: RowLayout = {
     ...inner,
-    width: size.width,
+    width,
     groups: inner.groups.map(group => ({ ...group, x: group.x + lanesWidth })),
     // Ungrouped nodes extend over the lanes, so that edges can start and end on them.
     nodes: inner.nodes.map(node =>
-      !isGrouped(node) && isLeftmost(node) && !isPassed(node)
+      !node.parent && isLeftmost(node) && !isPassed(node)
         ? { ...node, x: node.x + lanesWidth / 2, width: node.width + lanesWidth }
         : { ...node, x: node.x + lanesWidth },
     ),
@@ -63,14 +63,14 @@ export function placeWithLanes(
   const outermost = [...hidden].sort(
     (a, b) => Math.max(getNode(b.from).row, getNode(b.to).row) - Math.max(getNode(a.from).row, getNode(a.to).row),
   )
-  const others = layout.edges.filter(edge => !hidden.includes(edge))
+  const others = edges.filter(edge => !hidden.includes(edge))
   const between = routeEdges(others, placed)
   return {
-    placed,
-    ways: layout.edges.map(edge => {
+    layout: placed,
+    routes: edges.map(edge => {
       if (!hidden.includes(edge)) return between[others.indexOf(edge)]!
-      const x = margin + (outermost.indexOf(edge) + 0.5) * LANE_WIDTH
-      const getEndPoints = (node: PlacedNode, other: PlacedNode): Position[] => {
+      const x = MARGIN + (outermost.indexOf(edge) + 0.5) * LANE_WIDTH
+      const getEndPoints = (node: NodeInRow, other: NodeInRow): Position[] => {
         const side = node.x - node.width / 2
         return side < x
           ? [{ x, y: node.y + (Math.sign(other.y - node.y) * node.height) / 2 }]

@@ -1,12 +1,11 @@
 import type { BrowserPage } from '#base/browser-page'
 import type { AnimationFields } from '../animated-edges.ts'
-import type { ArrowHead } from '../layout-types.ts'
+import type { ArrowHead, NodeShape } from '../layout-types.ts'
 import type { PageGlobals } from '../page/index.ts'
 import type { Direction, Graph, GraphEdge, GraphNode } from './types.ts'
 import { readEdgeAnimation } from '../animated-edges.ts'
-import { isRunningPod } from '../scale.ts'
+import { hasDirectives } from '../choose-renderer.ts'
 import { isKnownClass, shapes } from '../shapes.ts'
-import { listAncestors, listMembers } from './list-links.ts'
 
 /** What Mermaid's parsers return for a flowchart's node (`flowDb.ts`) and for a block (`blockDB.ts`). */
 interface MermaidNode {
@@ -36,7 +35,13 @@ interface MermaidEdge extends AnimationFields {
   arrowTypeEnd?: string
 }
 
+export interface GraphOptions {
+  isOutline?: boolean
+  isBuiltIn?: boolean
+}
+
 const HEADS: Record<string, ArrowHead> = { arrow_point: 'arrow', arrow_cross: 'cross', arrow_circle: 'circle' }
+const RE_FOREIGN_SHAPE = /^(?:icon|image|block_arrow)/
 
 function toEdge(edge: MermaidEdge): GraphEdge {
   return {
@@ -56,18 +61,29 @@ function toDirection(name?: string): Direction | undefined {
   return name?.replace('TD', 'TB') as Direction | undefined
 }
 
+/** A pod with a name of one or two characters is drawn as a running pod, as in the cluster view. */
+function isRunningPod(classes: string[], lines: string[]): boolean {
+  return classes.includes('pod') && lines.length === 1 && [...lines[0]!].length <= 2
+}
+
+/** Other shapes of a flowchart become boxes or ellipses. Images, icons and a grid's arrows are left to Mermaid. */
+function toShape(name: string): NodeShape | undefined {
+  if (RE_FOREIGN_SHAPE.test(name)) return undefined
+  return shapes[name] ?? (name.includes('circ') ? 'ellipse' : 'box')
+}
+
 /** Its shape is undefined if Podium doesn't draw it. */
 function toNode(node: MermaidNode, _: number, all: MermaidNode[]): GraphNode {
   const name = (node.shape ?? node.type)!
   // Boxes have round corners, so the difference only matters next to square ones.
   const isRounded = name.startsWith('round') && all.some(other => (other.shape ?? other.type)!.startsWith('square'))
-  const classes = (node.classes ?? node.cssClasses?.split(' ') ?? []).map(name => name.trim()).filter(isKnownClass)
+  const classes = (node.classes ?? node.cssClasses?.split(' ') ?? []).map(name => name.trim())
   const lines = node.label?.some(Boolean) ? node.label : []
   return {
     id: node.id,
     lines,
-    shape: isRunningPod({ classes, label: { lines } }) ? 'pod' : isRounded ? 'rounded' : shapes[name]!,
-    classes,
+    shape: isRunningPod(classes, lines) ? 'pod' : isRounded ? 'rounded' : toShape(name)!,
+    classes: classes.filter(name => name && name !== 'default'),
     parent: node.parentId,
     isGroup: node.isGroup ?? name === 'composite',
     direction: toDirection(node.dir),
@@ -96,30 +112,20 @@ function listCells({ children = [], columns: declared = -1 }: MermaidNode, paren
   })
 }
 
-/** If no arrow orders the members of a group with a `direction`, unseen ones put them in the order of the source. */
-export function chainMembers(group: GraphNode, { nodes, edges }: Pick<Graph, 'nodes' | 'edges'>): GraphEdge[] {
-  const members = listMembers(nodes, group.id)
-  const findMember = (id: string): GraphNode | undefined =>
-    members.find(member => member.id === id || listAncestors(nodes, id).includes(member))
-  if (edges.some(({ from, to }) => findMember(from) !== findMember(to))) return []
-
-  return members.slice(1).map(({ id }, i) => toEdge({ start: members[i]!.id, end: id, thickness: 'invisible' }))
-}
-
 /**
  * Parses a flowchart, a state diagram or a block diagram with Mermaid.
  * @throws Error with Mermaid's message if the source is invalid
  */
 export async function parseGraph(page: BrowserPage, source: string): Promise<Omit<Graph, 'hasSubtitles'>> {
   const json = await page.evaluate(async source => {
-    const { mermaid, decodeText } = globalThis as unknown as PageGlobals
+    const { mermaid, decodeText, readLabel } = globalThis as unknown as PageGlobals
     await mermaid.parse(source)
     const { db, type } = await mermaid.mermaidAPI.getDiagramFromText(source)
     const { nodes, edges } = type === 'block' ? { nodes: [db.getBlock('root')], edges: db.getEdges() } : db.getData()
     const title = decodeText(db.getAccTitle?.())
     const description = decodeText(db.getAccDescription?.())
-    return JSON.stringify({ nodes, edges, title, description, direction: db.getDirection?.() }, (key, value) =>
-      key === 'label' && typeof value === 'string' ? value.split(/<br ?\/?>/i).map(decodeText) : value,
+    return JSON.stringify({ nodes, edges, title, description, direction: db.getDirection?.() }, (_, part) =>
+      typeof part?.label === 'string' ? { ...part, label: readLabel(part.label, part.labelType) } : part,
     )
   }, source)
   const parsed: Pick<Graph, 'title' | 'description'> & {
@@ -146,11 +152,25 @@ export function canDrawGraph({ direction, nodes, edges }: Omit<Graph, 'hasSubtit
   return nodes.length > 0 && nodes.every(canDrawNode) && edges.every(canDrawEdge)
 }
 
-/** Like `parseGraph`, but returns undefined if Podium's layouts can't show the diagram. */
-export async function readGraph(page: BrowserPage, source: string, hasSubtitles: boolean): Promise<Graph | undefined> {
-  const graph = await parseGraph(page, source)
-  if (!canDrawGraph(graph)) return undefined
+/** The talk's style sheets know its classes, and its boxes all have the same corners. */
+function adaptNode(node: GraphNode, isBuiltIn?: boolean): GraphNode {
+  if (isBuiltIn) return { ...node, shape: node.shape === 'rounded' ? 'box' : node.shape }
+  return { ...node, classes: node.classes.filter(isKnownClass) }
+}
 
-  const chains = graph.nodes.flatMap(node => (node.direction ? chainMembers(node, graph) : []))
-  return { ...graph, hasSubtitles, edges: [...graph.edges, ...chains] }
+/** Like `parseGraph`, but returns undefined if Podium's layouts can't show the diagram. */
+export async function readGraph(
+  page: BrowserPage,
+  source: string,
+  { isOutline = false, isBuiltIn }: GraphOptions,
+): Promise<Graph | undefined> {
+  const parsed = await parseGraph(page, source)
+  // As in Mermaid, an empty subgraph is a node.
+  const isEmpty = ({ id, cell }: GraphNode): boolean => !cell && !parsed.nodes.some(node => node.parent === id)
+  const nodes = parsed.nodes.map(node => ({ ...adaptNode(node, isBuiltIn), isGroup: node.isGroup && !isEmpty(node) }))
+  const graph = { ...parsed, nodes, hasSubtitles: isOutline, isBuiltIn }
+
+  // Mermaid would ignore our comments, which is worse than an awkward arrow between a group and its own node.
+  const acceptsAnyEdge = graph.direction !== undefined && (isBuiltIn || hasDirectives(source))
+  return canDrawGraph(acceptsAnyEdge ? { ...graph, edges: [] } : graph) ? graph : undefined
 }

@@ -1,4 +1,4 @@
-import type { BrowserPage } from '#base/browser-page'
+import type { Page } from 'playwright-core'
 import type { Highlight, ParsedDiagram, UnfoldAnimation } from '#unfold'
 import type { PageGlobals } from './page/index.ts'
 import type { RenderedDiagram } from './svg-utils.ts'
@@ -21,7 +21,7 @@ export function unfoldsByStep(source: string): boolean {
  * @param drawings the diagram's pages in order
  */
 export async function addUnfoldAnimation(
-  page: BrowserPage,
+  page: Page,
   source: string,
   drawings: RenderedDiagram[],
 ): Promise<RenderedDiagram[]> {
@@ -42,7 +42,7 @@ export async function addUnfoldAnimation(
 }
 
 /** Computes how a diagram unfolds. Returns undefined if there is nothing to unfold, and throws if it is invalid. */
-export async function readAnimation(page: BrowserPage, source: string): Promise<UnfoldAnimation | undefined> {
+export async function readAnimation(page: Page, source: string): Promise<UnfoldAnimation | undefined> {
   const known = await parsePrefixes(page, source)
   const animation = await createUnfoldAnimation(source, RE_CLICKS.exec(source)?.[1], async text => known.get(text))
   if (!animation || !unfoldsByStep(source)) return animation
@@ -61,7 +61,7 @@ function groupMovesByStep({ moves }: ParsedDiagram, steps: string[][]): Highligh
 /**
  * Parses the diagram and each of its prefixes, keyed by text. Uses one call, since each round trip to the page is slow.
  */
-async function parsePrefixes(page: BrowserPage, source: string): Promise<Map<string, ParsedDiagram>> {
+async function parsePrefixes(page: Page, source: string): Promise<Map<string, ParsedDiagram>> {
   const lines = source.trimEnd().split('\n')
   const prefixes = lines.map((_, i) => lines.slice(0, i + 1).join('\n'))
   const found = await page.evaluate(

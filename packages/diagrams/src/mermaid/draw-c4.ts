@@ -1,5 +1,5 @@
 /** Mermaid puts a C4 diagram's boxes in rows whatever their arrows, so the labels land on other text. */
-import type { BrowserPage } from '#base/browser-page'
+import type { Page } from 'playwright-core'
 import type { PageGlobals } from './page/index.ts'
 import type { C4Diagram } from './page/read-c4.ts'
 import type { Direction, Graph, GraphNode, Placement } from './flowchart/types.ts'
@@ -28,7 +28,7 @@ function reachesRoot({ id, parent }: GraphNode, nodes: GraphNode[]): boolean {
 }
 
 /** Returns undefined for another type, and for a diagram that is left to Mermaid. */
-async function parseC4(page: BrowserPage, source: string): Promise<C4Diagram | undefined> {
+async function parseC4(page: Page, source: string): Promise<C4Diagram | undefined> {
   const { title, body } = splitTitle(source)
   if (!getDiagramType(body).startsWith('C4') || RE_SETTINGS.test(body)) return undefined
 
@@ -47,7 +47,7 @@ function findLayoutHint(source: string): DiagramNotice | undefined {
   return line < 0 ? undefined : { line, message }
 }
 
-async function paintC4(page: BrowserPage, diagram: C4Diagram, drawing: RenderedDiagram): Promise<RenderedDiagram> {
+async function paintC4(page: Page, diagram: C4Diagram, drawing: RenderedDiagram): Promise<RenderedDiagram> {
   const { nodeStyles, edgeStyles } = diagram
   const styles = [...nodeStyles.map(([, style]) => style), ...edgeStyles.map(({ style }) => style)]
   if (styles.every(style => Object.keys(style).length === 0)) return drawing
@@ -80,7 +80,7 @@ function listArrangements(graph: Graph): Graph[][] {
  * @param hash identifies the result
  * @returns undefined for another type, or if the diagram has settings for Mermaid
  */
-export async function drawC4(page: BrowserPage, text: string, hash: string): Promise<RenderedDiagram | undefined> {
+export async function drawC4(page: Page, text: string, hash: string): Promise<RenderedDiagram | undefined> {
   const { source, maxHeight: room } = splitDiagramContext(text)
   const diagram = await parseC4(page, source)
   if (!diagram) return undefined
@@ -102,11 +102,7 @@ export async function drawC4(page: BrowserPage, text: string, hash: string): Pro
 }
 
 /** Like `drawC4`, but top-down for a phone, or else as a list of its arrows. */
-export async function drawPortraitC4(
-  page: BrowserPage,
-  text: string,
-  hash: string,
-): Promise<RenderedDiagram | undefined> {
+export async function drawPortraitC4(page: Page, text: string, hash: string): Promise<RenderedDiagram | undefined> {
   const diagram = await parseC4(page, splitDiagramContext(text).source)
   if (!diagram) return undefined
 

@@ -1,5 +1,5 @@
 /** Mermaid's rules for a group's `direction` depend on its layout engine, so the finished drawing is measured instead. */
-import type { BrowserPage } from '#base/browser-page'
+import type { Page } from 'playwright-core'
 import type { Box, Direction, GraphNode } from './flowchart/types.ts'
 import type { DiagramNotice, RenderedDiagram } from './svg-utils.ts'
 import { getDiagramType } from '#unfold/mermaid'
@@ -54,7 +54,7 @@ function isStatementOf({ id, lines, parent, direction }: GraphNode, { text, head
 }
 
 /** Measures the nodes and groups of our drawing or of Mermaid's, by their IDs in the source. */
-async function measureNodes(page: BrowserPage, svg: string): Promise<Map<string, Box>> {
+async function measureNodes(page: Page, svg: string): Promise<Map<string, Box>> {
   const entries = await page.evaluate(markup => {
     const main = document.querySelector('main')!
     main.innerHTML = markup
@@ -88,7 +88,7 @@ function getExplanation(source: string, drawing: RenderedDiagram): string {
  * @param drawing the result
  */
 export async function findIgnoredDirection(
-  page: BrowserPage,
+  page: Page,
   source: string,
   drawing: RenderedDiagram,
 ): Promise<DiagramNotice | undefined> {

@@ -1,4 +1,4 @@
-import type { BrowserPage } from '#base/browser-page'
+import type { Page } from 'playwright-core'
 import type { PageGlobals } from './page/index.ts'
 import type { NativeDrawing, NativeRequest } from './page/render-native.ts'
 import type { RenderedDiagram } from './svg-utils.ts'
@@ -11,7 +11,7 @@ import { DIAGRAM_BOX, formatNumber, MIN_FONT_SIZE } from './svg-utils.ts'
 import { readFrontMatterTitle } from './title.ts'
 
 /** Reads the title that Mermaid draws above a chart. */
-async function readVisibleTitle(page: BrowserPage, source: string): Promise<string> {
+async function readVisibleTitle(page: Page, source: string): Promise<string> {
   const statement = await page.evaluate(async source => {
     const { mermaid, decodeText } = globalThis as unknown as PageGlobals
     const { db } = await mermaid.mermaidAPI.getDiagramFromText(source)
@@ -30,7 +30,7 @@ async function readVisibleTitle(page: BrowserPage, source: string): Promise<stri
  * @throws Error with Mermaid's message if the source is invalid
  */
 export async function drawWithMermaid(
-  page: BrowserPage,
+  page: Page,
   text: string,
   hash: string,
   width?: number,

@@ -1,4 +1,4 @@
-import type { DiagramPage } from '#base/browser-page'
+import type { Page } from 'playwright-core'
 import { existsSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
@@ -27,7 +27,7 @@ async function bundlePageScript(): Promise<string> {
 }
 
 /** Mermaid's ES modules load each diagram type on demand, which saves half a second over its single script. */
-async function loadMermaid(page: DiagramPage): Promise<void> {
+async function loadMermaid(page: Page): Promise<void> {
   const folder = join(dirname(require.resolve('mermaid/package.json')), 'dist')
   // The route answers every request to this reserved name.
   const origin = 'https://mermaid.invalid'
@@ -41,7 +41,7 @@ async function loadMermaid(page: DiagramPage): Promise<void> {
 }
 
 /** Loads Mermaid, our page script and the fonts into a browser page, without network requests. */
-export async function preparePage(page: DiagramPage): Promise<void> {
+export async function preparePage(page: Page): Promise<void> {
   await page.setContent(`<style>${createFontFaceCss()}</style><main></main>`)
   const [content] = await Promise.all([bundlePageScript(), loadMermaid(page)])
   await page.evaluate(content)

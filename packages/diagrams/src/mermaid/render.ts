@@ -1,4 +1,4 @@
-import type { BrowserPage } from '#base/browser-page'
+import type { Page } from 'playwright-core'
 import type { DiagramIcons } from './pack-icons.ts'
 import type { RenderedDiagram } from './svg-utils.ts'
 import { splitDiagramContext } from '#compiler/utils'
@@ -34,7 +34,7 @@ function curlApostrophes(source: string, isOutline?: boolean): string {
  * @throws Error with Mermaid's message if the source is invalid, or with the size limit that it exceeds
  */
 export async function renderDiagram(
-  page: BrowserPage,
+  page: Page,
   text: string,
   hash: string,
   icons?: DiagramIcons,
@@ -54,11 +54,7 @@ export async function renderDiagram(
 }
 
 /** Adds a notice if a group doesn't have its `direction`. */
-async function checkDirections(
-  page: BrowserPage,
-  text: string,
-  drawings: RenderedDiagram[],
-): Promise<RenderedDiagram[]> {
+async function checkDirections(page: Page, text: string, drawings: RenderedDiagram[]): Promise<RenderedDiagram[]> {
   const { source } = splitDiagramContext(text)
   const drawing = drawings[0]!
   const drawn = isMermaidDrawing(drawing) ? escapeLabels(source) : normalizeChartSource(splitTitle(source).body)
@@ -66,12 +62,7 @@ async function checkDirections(
   return notice && !drawing.notice ? [{ ...drawing, notice }] : drawings
 }
 
-async function drawDiagram(
-  page: BrowserPage,
-  text: string,
-  series: string[],
-  hash: string,
-): Promise<RenderedDiagram[]> {
+async function drawDiagram(page: Page, text: string, series: string[], hash: string): Promise<RenderedDiagram[]> {
   const context = splitDiagramContext(text)
   const { source: original, isOutline } = context
 

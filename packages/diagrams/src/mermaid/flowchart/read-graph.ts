@@ -1,4 +1,4 @@
-import type { BrowserPage } from '#base/browser-page'
+import type { Page } from 'playwright-core'
 import type { AnimationFields } from '../animated-edges.ts'
 import type { ArrowHead, NodeShape } from '../layout-types.ts'
 import type { PageGlobals } from '../page/index.ts'
@@ -116,7 +116,7 @@ function listCells({ children = [], columns: declared = -1 }: MermaidNode, paren
  * Parses a flowchart, a state diagram or a block diagram with Mermaid.
  * @throws Error with Mermaid's message if the source is invalid
  */
-export async function parseGraph(page: BrowserPage, source: string): Promise<Omit<Graph, 'hasSubtitles'>> {
+export async function parseGraph(page: Page, source: string): Promise<Omit<Graph, 'hasSubtitles'>> {
   const json = await page.evaluate(async source => {
     const { mermaid, decodeText, readLabel } = globalThis as unknown as PageGlobals
     await mermaid.parse(source)
@@ -160,7 +160,7 @@ function adaptNode(node: GraphNode, isBuiltIn?: boolean): GraphNode {
 
 /** Like `parseGraph`, but returns undefined if Podium's layouts can't show the diagram. */
 export async function readGraph(
-  page: BrowserPage,
+  page: Page,
   source: string,
   { isOutline = false, isBuiltIn }: GraphOptions,
 ): Promise<Graph | undefined> {

@@ -1,4 +1,4 @@
-import type { BrowserPage } from '#base/browser-page'
+import type { Page } from 'playwright-core'
 import type { DiagramMetadata, RenderedDiagram } from '../svg-utils.ts'
 import type { GraphOptions } from './read-graph.ts'
 import type { Graph, Placement } from './types.ts'
@@ -28,7 +28,7 @@ export interface FlowchartRequest extends GraphOptions {
 }
 
 /** A neighbour that is invalid or too large reports its own error. */
-function readNeighbour(page: BrowserPage, source: string, options: GraphOptions): Promise<Graph | undefined> {
+function readNeighbour(page: Page, source: string, options: GraphOptions): Promise<Graph | undefined> {
   const chart = normalizeChartSource(source)
   return checkSize(page, chart)
     .then(() => readGraph(page, chart, options))
@@ -36,12 +36,7 @@ function readNeighbour(page: BrowserPage, source: string, options: GraphOptions)
 }
 
 /** Lists the graphs that can share this one's layout, including itself. */
-async function readSeries(
-  page: BrowserPage,
-  source: string,
-  graph: Graph,
-  request: FlowchartRequest,
-): Promise<Graph[]> {
+async function readSeries(page: Page, source: string, graph: Graph, request: FlowchartRequest): Promise<Graph[]> {
   const graphs: Graph[] = []
   for (const other of request.series ?? []) {
     const parsed = other === source ? graph : await readNeighbour(page, other, request)
@@ -95,7 +90,7 @@ export function drawInRows(graph: Graph, source: string, metadata: DiagramMetada
  * @throws Error with Mermaid's message if the source is invalid
  */
 export async function drawFlowchart(
-  page: BrowserPage,
+  page: Page,
   source: string,
   request: FlowchartRequest,
 ): Promise<RenderedDiagram | undefined> {

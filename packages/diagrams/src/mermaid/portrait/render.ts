@@ -1,4 +1,4 @@
-import type { BrowserPage } from '#base/browser-page'
+import type { Page } from 'playwright-core'
 import type { DiagramIcons } from '../pack-icons.ts'
 import type { RenderedDiagram } from '../svg-utils.ts'
 import { splitDiagramContext } from '#compiler/utils'
@@ -31,7 +31,7 @@ const TITLE_FONT_SIZE = 16
  * @throws Error with Mermaid's message if the source is invalid
  */
 export async function renderPortraitDiagram(
-  page: BrowserPage,
+  page: Page,
   text: string,
   hash: string,
   isBuiltIn = false,
@@ -49,7 +49,7 @@ export async function renderPortraitDiagram(
 }
 
 async function drawPortrait(
-  page: BrowserPage,
+  page: Page,
   text: string,
   hash: string,
   isBuiltIn: boolean,

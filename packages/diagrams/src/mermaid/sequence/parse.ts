@@ -1,4 +1,4 @@
-import type { BrowserPage } from '#base/browser-page'
+import type { Page } from 'playwright-core'
 import type { ArrowHead } from '../layout-types.ts'
 import type { PageGlobals } from '../page/index.ts'
 
@@ -70,7 +70,7 @@ interface MermaidMessage {
  * @param hasFocus whether its `rect` marks the messages that matter
  * @throws Error with Mermaid's message if the source is invalid
  */
-export async function parseSequence(page: BrowserPage, source: string, hasFocus = false): Promise<Sequence> {
+export async function parseSequence(page: Page, source: string, hasFocus = false): Promise<Sequence> {
   const { actors, messages, title, description } = await page.evaluate(async source => {
     const { mermaid, decodeText } = globalThis as unknown as PageGlobals
     await mermaid.parse(source)

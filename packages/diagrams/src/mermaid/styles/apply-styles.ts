@@ -1,4 +1,4 @@
-import type { BrowserPage } from '#base/browser-page'
+import type { Page } from 'playwright-core'
 import type { PageGlobals } from '../page/index.ts'
 import type { RenderedDiagram } from '../svg-utils.ts'
 import { convertStateDiagram } from '../convert-state-diagram.ts'
@@ -15,7 +15,7 @@ function toFlowchart(source: string): string {
 }
 
 /** A state diagram's styles may be invalid in a flowchart, such as a class named `end`. */
-export async function canApplyStyles(page: BrowserPage, source: string): Promise<boolean> {
+export async function canApplyStyles(page: Page, source: string): Promise<boolean> {
   if (!hasStyles(source)) return true
 
   return page.evaluate(async chart => {
@@ -25,11 +25,7 @@ export async function canApplyStyles(page: BrowserPage, source: string): Promise
 }
 
 /** Gives a flowchart, state diagram or grid in any of Podium's layouts the styles of its source. */
-export async function applyStyles(
-  page: BrowserPage,
-  source: string,
-  drawing: RenderedDiagram,
-): Promise<RenderedDiagram> {
+export async function applyStyles(page: Page, source: string, drawing: RenderedDiagram): Promise<RenderedDiagram> {
   if (!hasStyles(source) || isMermaidDrawing(drawing)) return drawing
 
   const svg = await page.evaluate(

@@ -5,6 +5,7 @@ import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { languages } from '../../packages/client/src/locales/messages.ts'
 import { toReadableScene } from '../../packages/kubernetes/src/reading-view/create-scene-animation.ts'
+import { loadScene } from '../../packages/kubernetes/src/vite/load-scene.ts'
 import { simulateStory } from '../../packages/kubernetes/src/vite/simulate-scene.ts'
 
 /** A scene, rendered in each language. */
@@ -38,7 +39,8 @@ export async function packScenes(names: readonly string[]): Promise<AddonScene[]
     const packed = Object.fromEntries(
       await Promise.all(
         languages.map(async (language): Promise<[string, PackedScene]> => {
-          const { steps, wide, answer } = await toReadableScene(story, language)
+          const { value: drawn } = await loadScene({ name, language })
+          const { steps, wide, answer } = await toReadableScene(story, drawn, language)
           const packed = {
             captions: steps.map(({ caption }) => caption),
             altText: steps.map(({ altText }) => altText),

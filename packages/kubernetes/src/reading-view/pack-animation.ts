@@ -7,7 +7,7 @@ import { drawPortraitScene } from '#components/draw'
 import { dedupeParts } from '#scenes/draw'
 import { SCENE_SIZE } from '#scenes/size'
 
-const WIDE_SIZE: PackedAnimation['size'] = [SCENE_SIZE.width, 366]
+export const WIDE_SIZE: PackedAnimation['size'] = [SCENE_SIZE.width, 366]
 
 export function packAnimation(drawings: readonly StepDrawing[], size = WIDE_SIZE): PackedAnimation {
   const { all, ofSteps } = dedupeParts(drawings)

@@ -26,6 +26,7 @@ import { resolveSlideFiles } from '../deck/input-files/resolve-input-files.ts'
 import { resolveSceneFile } from '../scene-files/find-scene-files.ts'
 import { ILLUSTRATIONS_FILE } from '../talk-paths.ts'
 import { readBuiltInExercises } from '../vite/exercises.ts'
+import { loadScene } from '../vite/load-scene.ts'
 import { simulateStory } from '../vite/simulate-scene.ts'
 import { renderSceneControls } from './render-scene-controls.ts'
 
@@ -82,11 +83,12 @@ async function renderScene(name: string, input: unknown, language: string): Prom
   const { value } = await simulateStory(name, input, language)
   // The playground has no clusters of scene blocks, so their links contain the cluster instead of naming it.
   const story = isBlockName(name) ? value.map(chapter => ({ ...chapter, isOwn: false })) : value
+  const { value: drawn } = await loadScene({ name, input: JSON.stringify(input), language })
   const rendered = await evaluateModules({
     entries: [join(projectRoot, 'packages/kubernetes/src/reading-view/create-scene-animation.ts')],
     key: [name, input, language],
-    input: story,
-    run: ({ toReadableScene }: typeof import('./create-scene-animation.ts')) => toReadableScene(story, language),
+    input: [story, drawn],
+    run: ({ toReadableScene }: typeof import('./create-scene-animation.ts')) => toReadableScene(story, drawn, language),
   })
   return rendered.value
 }

@@ -99,7 +99,7 @@ async function buildSmallSite(out: string): Promise<void> {
   })
 }
 
-/** Returns the folder of a site like the talk's, with two languages and the playground, but few slides. It has the web editor. */
+/** Returns the folder of a site with few slides, in two languages, with the playground and the web editor. */
 export function getSmallSite(): Promise<string> {
   return buildCached('small-site', buildSmallSite)
 }

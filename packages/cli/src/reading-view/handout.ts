@@ -172,7 +172,8 @@ export function renderHandout(reading: ReadingView, context: PageContext, ...pap
         `<li><a href="#${escapeHtml(id)}"><span>${escapeHtml(title)}</span> <span data-page="${escapeHtml(id)}">0</span></a></li>`,
     )
     .join('')
-  const width = Math.min(...papers.map(paper => PAPER_SIZES[paper].width))
+  // A narrower paper only trims the side margins. The top and bottom ones have nothing to spare.
+  const width = Math.max(...papers.map(paper => PAPER_SIZES[paper].width))
   const height = Math.min(...papers.map(paper => PAPER_SIZES[paper].height))
   const isLong = reading.words > LONG_ARTICLE_WORDS
   return `<!DOCTYPE html>

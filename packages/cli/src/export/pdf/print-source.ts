@@ -13,6 +13,7 @@ import { serveFolder } from '../../site/serve-folder.ts'
 import { getPrintInfo } from '../../slidev/print-info.ts'
 import { loadPrintInfo, startPrintServer } from '../../slidev/print-server.ts'
 import { readSlides } from '../../slidev/restore-deck.ts'
+import { omitPresenterData } from '../../slidev/strip-notes.ts'
 import { createPrintDeck } from './prebuilt/create-print-deck.ts'
 import { getRendererFolder } from './prebuilt/renderer-folder.ts'
 import { hashPrintPage, servePrintPage } from './prebuilt/serve-print-page.ts'
@@ -58,7 +59,9 @@ async function startPrebuiltSource(entry: string): Promise<PrintSource | undefin
   const variant = deck.components.every(name => name === 'Diagram') ? 'core' : 'full'
   const folder = await findRenderer(variant)
   if (!folder) return undefined
-  const content = { json: JSON.stringify(deck), deckFolder: dirname(entry) }
+  // Otherwise an edit of a note would change the PDF's cache key.
+  const slides = deck.slides.map(slide => ({ ...slide, frontmatter: omitPresenterData(slide.frontmatter) }))
+  const content = { json: JSON.stringify({ ...deck, slides }), deckFolder: dirname(entry) }
   const { url, close } = await servePrintPage(folder, content)
   return {
     ...getPrintInfo(deck.slides),

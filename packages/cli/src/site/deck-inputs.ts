@@ -9,6 +9,7 @@ import { hashContent, hashFiles, hashRelativeFiles, listFilesRecursively } from 
 import { projectRoot } from '#base/paths'
 import extension from '#extension'
 import { isUneditedDeck } from '../deck/write-decks.ts'
+import { isLoadableUrl } from '../export/pdf/prebuilt/supported-settings.ts'
 import { hashSources } from '../installation-hash.ts'
 import { getPublishedSource } from '../reading-view/published-source.ts'
 import { MANIFEST_FILE } from '../safe-write/generated-files-manifest.ts'
@@ -60,8 +61,14 @@ function hasModuleImport(slideFile: string): boolean {
 
 /** The renderer accepts only slides that use no other files than their images and scenes. */
 async function isSelfContained(entry: string): Promise<boolean> {
-  const { createPrintDeck } = await import('../export/pdf/prebuilt/create-print-deck.ts')
-  return (await createPrintDeck(await readSlides(entry), dirname(entry))) !== undefined
+  const folder = dirname(entry)
+  const slides = await readSlides(entry)
+  // Its styles embed the logo, wherever that is.
+  const logo: string | undefined = slides[0]?.frontmatter.look?.logo
+  if (logo && !isLoadableUrl(logo, folder)) return false
+
+  const { inspectPrintDeck } = await import('../export/pdf/prebuilt/create-print-deck.ts')
+  return (await inspectPrintDeck(slides, folder)) !== undefined
 }
 
 /** A deck that loads the author's modules, theme or addons may use any other file, and so may an edit by hand. */

@@ -28,6 +28,17 @@ function buildPrintCss(look: BrandingConfig, folder: string): string | undefined
   return urls.every(url => isLoadableUrl(url, folder)) ? css : undefined
 }
 
+/** Returns the visible slides with their tags and styles, or undefined if the deck needs Slidev. */
+export async function inspectPrintDeck(parsed: SourceSlideInfo[], folder: string) {
+  // The print page takes the headmatter from its first slide, so a deck that hides that one is left to Slidev.
+  const sources = parsed.filter(({ frontmatter }, index) => index === 0 || !(frontmatter.hide || frontmatter.disabled))
+
+  const { look } = sources[0]!.frontmatter
+  const tags = await inspectDeck(sources, folder)
+  const brandingCss = look ? buildPrintCss(look, folder) : ''
+  return tags && brandingCss !== undefined ? { sources, tags, brandingCss } : undefined
+}
+
 /**
  * Converts a deck to data for the print page, without its hidden slides and its notes.
  * @param parsed the deck's slides
@@ -35,14 +46,11 @@ function buildPrintCss(look: BrandingConfig, folder: string): string | undefined
  * @returns undefined if the deck needs Slidev
  */
 export async function createPrintDeck(parsed: SourceSlideInfo[], folder: string): Promise<PrintDeck | undefined> {
-  // The print page takes the headmatter from its first slide, so a deck that hides that one is left to Slidev.
-  const sources = parsed.filter(({ frontmatter }, index) => index === 0 || !(frontmatter.hide || frontmatter.disabled))
+  const inspected = await inspectPrintDeck(parsed, folder)
+  if (!inspected) return undefined
 
-  const { htmlAttrs, look } = sources[0]!.frontmatter
-  const tags = await inspectDeck(sources, folder)
-  const brandingCss = look ? buildPrintCss(look, folder) : ''
-  if (!tags || brandingCss === undefined) return undefined
-
+  const { sources, tags, brandingCss } = inspected
+  const { htmlAttrs } = sources[0]!.frontmatter
   for (const { frontmatter, content } of sources) borrowCaptions(content, frontmatter, htmlAttrs?.lang)
 
   const components = [...new Set(tags.map(({ name }) => name))]

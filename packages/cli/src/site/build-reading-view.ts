@@ -29,7 +29,7 @@ async function writeHandouts(deck: SiteDeck, prepared: DeckReading, out: string)
   await runCachedStep(deck, { name: 'handout', inputs, build }, out)
 }
 
-/** @param view the folder of the reading view, which is all that the preview can load */
+/** The folder of the reading view is all that the preview can load. */
 async function writePreview(deck: SiteDeck, view: string): Promise<void> {
   const { language } = deck
   const inputs = [language, hashRelativeFiles(view, listFilesRecursively([view]))]

@@ -29,11 +29,13 @@ export function findLongestSegment(points: Position[]): [Position, Position] {
 
 /** Moves both ends of a line from the nodes' bounding boxes to their outlines. */
 export function attachEnds(points: Position[], from: PlacedNode, to: PlacedNode): Position[] {
-  const attach = ([end, next, ...rest]: Position[], node: PlacedNode): Position[] => [
-    findOutlinePoint({ ...node, radius: CORNER_RADIUS }, next!, end!) ?? end!,
-    next!,
-    ...rest,
-  ]
+  function attach([end, next, ...rest]: Position[], node: PlacedNode): Position[] {
+    // An arrow between a group and its own node would move to the opposite border.
+    const isFromInside = node.isGroup && overlaps(node, { ...next!, width: 0, height: 0 })
+    const onOutline = isFromInside ? undefined : findOutlinePoint({ ...node, radius: CORNER_RADIUS }, next!, end!)
+    return [onOutline ?? end!, next!, ...rest]
+  }
+
   return attach(attach(points, from).toReversed(), to).toReversed()
 }
 

@@ -1,6 +1,6 @@
 import type { Browser, Page } from 'playwright-core'
-import type { PageGlobals } from '../../packages/diagrams/src/mermaid/page/index.ts'
 import type { Box } from '../../packages/diagrams/src/mermaid/flowchart/types.ts'
+import type { PageGlobals } from '../../packages/diagrams/src/mermaid/page/index.ts'
 import type { RenderedDiagram } from '../../packages/diagrams/src/mermaid/svg-utils.ts'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { collectAssetRequests } from '#compiler'

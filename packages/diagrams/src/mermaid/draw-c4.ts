@@ -1,8 +1,8 @@
 /** Mermaid puts a C4 diagram's boxes in rows whatever their arrows, so the labels land on other text. */
 import type { Page } from 'playwright-core'
+import type { Direction, Graph, GraphNode, Placement } from './flowchart/types.ts'
 import type { PageGlobals } from './page/index.ts'
 import type { C4Diagram } from './page/read-c4.ts'
-import type { Direction, Graph, GraphNode, Placement } from './flowchart/types.ts'
 import type { DiagramNotice, RenderedDiagram } from './svg-utils.ts'
 import { splitDiagramContext } from '#compiler/utils'
 import { getDiagramType } from '#unfold/mermaid'

@@ -1,7 +1,7 @@
 /** ELK straightens an arrow from the end of one row to the start of the next by shifting that row, which makes stairs. */
 import type { ElkExtendedEdge, ElkNode } from 'elkjs/lib/elk-api.js'
-import type { ElkLayout } from './run-elk.ts'
 import type { Box } from '../flowchart/types.ts'
+import type { ElkLayout } from './run-elk.ts'
 import { placeLabel } from './geometry.ts'
 import { createPort, getDirection, listNodes, listPortIds, runElk } from './run-elk.ts'
 

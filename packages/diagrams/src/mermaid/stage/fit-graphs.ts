@@ -1,5 +1,5 @@
-import type { FlowchartOptions } from './place-flowchart.ts'
 import type { Graph, Placement, Size } from '../flowchart/types.ts'
+import type { FlowchartOptions } from './place-flowchart.ts'
 import { getMarkerSize } from '../convert-state-diagram.ts'
 import { STAGE } from '../svg-utils.ts'
 import { listLinks } from './list-links.ts'

@@ -4,9 +4,9 @@
  */
 import type { ElkExtendedEdge, ElkNode, ElkPort } from 'elkjs/lib/elk-api.js'
 import type { Position } from '#base/geometry'
+import type { Box } from '../flowchart/types.ts'
 import type { Exit, Side } from './route-exit.ts'
 import type { ElkLayout } from './run-elk.ts'
-import type { Box } from '../flowchart/types.ts'
 import { alignGroups } from './align-groups.ts'
 import { routeExit } from './route-exit.ts'
 import { createPort, getDirection, listNodes, listPortIds, runElk } from './run-elk.ts'

@@ -1,7 +1,5 @@
 import type { ElkExtendedEdge, ElkNode, ElkPort } from 'elkjs/lib/elk-api.js'
 import type { Position } from '#base/geometry'
-import type { Link } from './list-links.ts'
-import type { ElkLayout } from './run-elk.ts'
 import type {
   Direction,
   Graph,
@@ -13,6 +11,8 @@ import type {
   Size,
   TextBlock,
 } from '../flowchart/types.ts'
+import type { Link } from './list-links.ts'
+import type { ElkLayout } from './run-elk.ts'
 import { getMarkerSize } from '../convert-state-diagram.ts'
 import {
   attachEnds,

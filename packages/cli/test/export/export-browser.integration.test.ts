@@ -91,6 +91,17 @@ describe.runIf(process.platform === 'linux')("an article's export", { timeout: 3
     expect(pages.filter(page => page.includes('Egg')).map(page => page.includes('Frog'))).toEqual([false, true])
   })
 
+  it('prints no warning without the optional canvas', async () => {
+    const preload = `
+      const { dlopen } = process
+      process.dlopen = (module, path) => dlopen(module, path.replace('canvas', 'missing'))`
+    const env = { NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(preload)}` }
+
+    const { stderr, ...result } = await startExport({ env }).result
+    expect(stderr).not.toContain('Warning')
+    expect(result).toEqual({ status: 0, hasPdf: true })
+  })
+
   it('prints one line if the browser fails to start', async () => {
     const run = startExport({ guard: `[ "$1" = --version ] || { echo 'FATAL: broken' >&2; exit 1; }` })
     const stderr = expect.stringMatching(/^error: .* failed to start: FATAL: broken\. Repair.*\n$/m)

@@ -1,8 +1,26 @@
 import type * as Pdfjs from 'pdfjs-dist'
 
-/** The modern build needs `Math.sumPrecise`, which Node 26 lacks. */
+const RE_CANVAS_WARNING = /^Warning: Cannot (?:load "@napi-rs\/canvas"|polyfill)/
+
+let loading: Promise<typeof Pdfjs> | undefined
+
+/** Without its optional canvas, pdf.js warns on import, before `verbosity` can be set. Only drawing needs the canvas. */
+async function importWithoutWarnings(): Promise<typeof Pdfjs> {
+  const { warn } = console
+  console.warn = (...parts) => {
+    if (!RE_CANVAS_WARNING.test(String(parts[0]))) warn(...parts)
+  }
+
+  try {
+    // The modern build needs `Math.sumPrecise`, which Node 26 lacks.
+    return await import('pdfjs-dist/legacy/build/pdf.mjs')
+  } finally {
+    console.warn = warn
+  }
+}
+
 export function loadPdfjs(): Promise<typeof Pdfjs> {
-  return import('pdfjs-dist/legacy/build/pdf.mjs')
+  return (loading ??= importWithoutWarnings())
 }
 
 /** Opens a PDF for the duration of `read`. Throws if it is invalid. */

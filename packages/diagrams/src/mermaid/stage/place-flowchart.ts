@@ -164,6 +164,12 @@ function hasLabels({ links }: Chart, owner?: string): boolean {
   return links.some(link => link.owner === owner && !link.isReturn && link.versions.some(edge => edge?.lines.length))
 }
 
+/** A label anywhere adds its own size to the gaps, which leaves room for both heads. */
+function hasBareTwoWayArrow(chart: Chart, owner?: string): boolean {
+  const edges = chart.links.filter(link => link.owner === owner).flatMap(({ versions }) => versions)
+  return !hasLabels(chart, owner) && edges.some(edge => edge && !edge.heads.includes('none'))
+}
+
 /** ELK's direction and gaps, for the chart or inside a turned group. */
 function createSpacing(chart: Chart, owner?: string): Record<string, string> {
   const { gap = { width: 0, height: 0 }, rankLimit } = chart.options
@@ -171,7 +177,9 @@ function createSpacing(chart: Chart, owner?: string): Record<string, string> {
   const direction = getDirection(chart, owner)
   const [along, beside] = /L/.test(direction) ? [gap.width, gap.height] : [gap.height, gap.width]
   // A turned group adds its frame and name to the height, so vertical arrows are shorter.
-  const length = chart.turned.size > 0 && !/L/.test(direction) ? Math.min(34, betweenRanks) : betweenRanks
+  const shortest = chart.turned.size > 0 && !/L/.test(direction) ? Math.min(34, betweenRanks) : betweenRanks
+  // On a shorter arrow, two heads would merge into a diamond.
+  const length = hasBareTwoWayArrow(chart, owner) ? SPACINGS.wide.betweenRanks : shortest
   const isLabelled = hasLabels(chart, owner)
   const hasCrosses = chart.series.some(graph => graph.edges.some(({ heads }) => heads.includes('cross')))
 

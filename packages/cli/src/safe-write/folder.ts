@@ -94,6 +94,18 @@ function removeFile(root: string, name: string): void {
   }
 }
 
+/** A larger file, such as a video, is replaced without being read. */
+const MAX_COMPARED_BYTES = 64e6
+
+/** Replacing a file costs a backup and, on ext4, a flush. Comparing it is several times cheaper. */
+function isSameFile(draft: string, target: string): boolean {
+  const { size, mode } = fs.lstatSync(draft)
+  const stats = statEntry(target)
+  if (stats?.size !== size || stats.mode !== mode || size > MAX_COMPARED_BYTES) return false
+
+  return fs.readFileSync(draft).equals(fs.readFileSync(target))
+}
+
 /** Moves files from `draft` into `root`. If one move fails, the earlier ones are undone. */
 function moveFiles(draft: string, root: string, names: readonly string[]): void {
   const moved: { name: string; backup?: string }[] = []
@@ -133,10 +145,11 @@ function installFiles(draft: string, root: string, output: OutputFolder): void {
   const current = new Set([...files, ...[...owned].filter(name => output.isRetained?.(name))])
   const stale = [...owned].filter(name => !current.has(name))
   for (const name of listEditedFiles(root, [...files, ...stale])) backUpFile(join(output.path, name))
+  const changed = files.filter(name => !isSameFile(join(draft, name), join(root, name)))
   const previousChecksums = readChecksums(root)
   // List both versions first: if the process is killed now, the next build still knows every file.
   fs.writeFileSync(manifest, formatManifest([...owned, ...files], previousChecksums))
-  moveFiles(draft, root, [MANIFEST_FILE, ...files])
+  moveFiles(draft, root, [MANIFEST_FILE, ...changed])
   for (const name of stale) removeFile(root, name)
   fs.writeFileSync(manifest, formatManifest(current, { ...previousChecksums, ...checksums }))
   renameWithRetry(manifest, join(root, MANIFEST_FILE))

@@ -53,6 +53,21 @@ it("replaces generated files and keeps the user's, also through a symlink", asyn
   expect(fs.readdirSync(parent).sort()).toEqual(['link', 'site'])
 })
 
+it('leaves an unchanged file in place, and restores one that was edited or deleted', async () => {
+  const files = { 'index.html': '1', 'edited.js': '1', 'deleted.js': '1' }
+  await build(files)
+  fs.utimesSync(join(site, 'index.html'), 1000, 1000)
+  writeFiles(site, { 'edited.js': '2' })
+  fs.rmSync(join(site, 'deleted.js'))
+
+  await build(files)
+  expect(readFiles(site)).toEqual(files)
+  expect(fs.statSync(join(site, 'index.html')).mtimeMs).toBe(1_000_000)
+
+  await build({ 'other.html': '1' })
+  expect(readFiles(site)).toEqual({ 'other.html': '1' })
+})
+
 it.each(['assets/logo.png', 'CNAME/index.html', 'assets'])('changes nothing when %s collides', async name => {
   await build({ 'index.html': '1' })
   writeFiles(site, USER_FILES)

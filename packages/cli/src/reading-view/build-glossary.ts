@@ -10,11 +10,22 @@ export type GlossaryEntry = readonly [term: string, meaning: string, aliasGroup?
 /** The aliases are shared by all languages. Any other key is a language, with its definitions by term. */
 type GlossaryFile = { aliases?: Record<string, unknown> } & Record<string, Record<string, string>>
 
+/** Unicode classes are slow to compile, so they aren't part of each term's pattern. */
+const RE_WORD_START = /(?<![\p{L}\p{N}/-])/uy
+const RE_WORD_END = /s?(?![\p{L}\p{N}-])/iuy
+
+function isWholeWord(text: string, start: number, end: number): boolean {
+  RE_WORD_START.lastIndex = start
+  RE_WORD_END.lastIndex = end
+  return RE_WORD_START.test(text) && RE_WORD_END.test(text)
+}
+
 /** The article's most frequent spelling of a term, or undefined if it never uses it. */
 function findCommonSpelling(term: string, text: string): string | undefined {
   const counts = new Map<string, number>()
-  for (const [found] of text.matchAll(new RegExp(`(?<![\\p{L}\\p{N}/-])${term}(?=s?(?![\\p{L}\\p{N}-]))`, 'giu')))
-    counts.set(found, (counts.get(found) ?? 0) + 1)
+  for (const { 0: found, index } of text.matchAll(new RegExp(term, 'giu'))) {
+    if (isWholeWord(text, index, index + found.length)) counts.set(found, (counts.get(found) ?? 0) + 1)
+  }
   return [...counts].sort((a, b) => b[1] - a[1])[0]?.[0]
 }
 

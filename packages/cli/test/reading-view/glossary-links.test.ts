@@ -73,6 +73,13 @@ it('heads a definition with its term rather than a longer synonym', async () => 
   expect((await buildGlossary(reading, 'en')).map(([term]) => term)).toEqual(['toleration'])
 })
 
+it('lists a term in the plural, but not one inside another word', async () => {
+  const reading = buildReadingView('# Title\n\nTolerations, a tripod, a sub-cluster, a/node and épod.', {
+    file: 'a.md',
+  })
+  expect((await buildGlossary(reading, 'en')).map(([term]) => term)).toEqual(['Toleration'])
+})
+
 it('heads a French definition with the French term', async () => {
   const reading = buildReadingView('# Titre\n\nUn Event décrit un événement.', { file: 'a.md' })
   expect((await buildGlossary(reading, 'fr')).map(([term]) => term)).toEqual(['événement'])

@@ -10,7 +10,7 @@ import { withPage } from '../browser/shared-browser.ts'
 import { proxyPageRequests } from '../browser/survive-network-change.ts'
 import { withPrintTimeout } from '../browser/timeout.ts'
 import { addAltTexts } from '../export/pdf/add-alt-texts.ts'
-import { loadPdf, saveGeneratedPdf } from '../export/pdf/creator-metadata.ts'
+import { loadPrintedPdf, saveGeneratedPdf } from '../export/pdf/creator-metadata.ts'
 import { replaceImagesWithStills } from '../export/pdf/image-stills.ts'
 import { measurePageFill } from '../export/pdf/measure-page-fill.ts'
 import { preloadPdfLibraries } from '../export/pdf/preload-pdf-libraries.ts'
@@ -162,7 +162,7 @@ function setPaperSize(pdf: PDFDocument, paper: PaperSize): void {
  */
 export async function printHandout(prepared: DeckReading, outputs: Partial<Record<PaperSize, string>>): Promise<void> {
   const papers = Object.keys(outputs) as PaperSize[]
-  const pdf = await loadPdf(await printLayout(prepared, papers))
+  const pdf = await loadPrintedPdf(await printLayout(prepared, papers))
 
   for (const paper of papers) {
     setPaperSize(pdf, paper)

@@ -15,21 +15,28 @@ const OBJECTS_PER_TICK = 5_000
 /** Tags compress better in larger streams than the 50 objects of `PDFDocument.save`. */
 const OBJECTS_PER_STREAM = 200
 
-export async function loadPdf(bytes: Uint8Array): Promise<PDFDocument> {
+async function loadPdf(bytes: Uint8Array): Promise<PDFDocument> {
   const { PDFDocument } = await import('pdf-lib')
   return PDFDocument.load(bytes, { updateMetadata: false, parseSpeed: OBJECTS_PER_TICK })
+}
+
+/** Loads a PDF that Chromium printed, and makes its text searchable. */
+export async function loadPrintedPdf(bytes: Uint8Array): Promise<PDFDocument> {
+  const { fixUnicodeMaps } = await import('./fix-unicode-maps.ts')
+
+  const pdf = await loadPdf(bytes)
+  fixUnicodeMaps(pdf)
+  return pdf
 }
 
 /** A comment before the last `startxref` moves no object, so it can hold the checksum of all that precedes it. */
 const RE_CHECKSUM_TRAILER = /%podium:([\da-f]+)\nstartxref\s+\d+\s+%%EOF\s*$/
 const MAX_TRAILER_BYTES = 100
 
-/** Serializes a PDF with searchable text, marked as Podium's and with its checksum. */
+/** Serializes a PDF, marked as Podium's and with its checksum. */
 export async function saveGeneratedPdf(pdf: PDFDocument): Promise<Uint8Array> {
   const { PDFStreamWriter } = await import('pdf-lib')
-  const { fixUnicodeMaps } = await import('./fix-unicode-maps.ts')
 
-  fixUnicodeMaps(pdf)
   pdf.setCreator(PDF_CREATOR)
   pdf.setProducer(PDF_CREATOR)
 
@@ -40,7 +47,7 @@ export async function saveGeneratedPdf(pdf: PDFDocument): Promise<Uint8Array> {
 }
 
 export async function setPdfCreator(printed: Uint8Array): Promise<Uint8Array> {
-  return saveGeneratedPdf(await loadPdf(printed))
+  return saveGeneratedPdf(await loadPrintedPdf(printed))
 }
 
 function hasValidChecksum(bytes: Buffer): boolean {

@@ -1,6 +1,6 @@
 import type { PDFDocument, PDFRef } from 'pdf-lib'
 import { PDFDict, PDFHexString, PDFName } from 'pdf-lib'
-import { loadPdf, saveGeneratedPdf } from './creator-metadata.ts'
+import { loadPrintedPdf, saveGeneratedPdf } from './creator-metadata.ts'
 
 export interface PdfPageInfo {
   /** One-based. Several pages may show the same slide. */
@@ -106,7 +106,7 @@ export async function finishPdf(
   pages: PdfPageInfo[],
   { author, subject }: PdfMetadata,
 ): Promise<Uint8Array> {
-  const pdf = await loadPdf(bytes)
+  const pdf = await loadPrintedPdf(bytes)
   const { catalog, context } = pdf
 
   const outline = context.register(context.obj({ Type: 'Outlines' }))

@@ -24,12 +24,12 @@ const fileHashes = new Map<string, { stamp: string; hash: string }>()
 const MAX_HASHED_BYTES = 64e6
 
 function hashFile(file: string): string {
-  // Unlike `statSync`, it accepts any text as a path.
-  if (!existsSync(file)) return ''
+  // No file has such a name, and `statSync` rejects it.
+  if (file.includes('\0')) return ''
 
   try {
-    const stats = statSync(file, { bigint: true })
-    if (!stats.isFile()) return ''
+    const stats = statSync(file, { bigint: true, throwIfNoEntry: false })
+    if (!stats?.isFile()) return ''
     const stamp = `${stats.ctimeNs} ${stats.size}`
     if (stats.size > MAX_HASHED_BYTES) return stamp
 

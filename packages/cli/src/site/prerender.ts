@@ -108,7 +108,8 @@ export async function prerender(folder: string, below: string): Promise<Prerende
     await page.goto(server.url)
     await page.addStyleTag({ content: '* { transition: none !important; animation: none !important }' })
     await page.waitForFunction(findRenderedSlide, SLIDEV_SELECTORS)
-    const files = await listFirstSlideResources(page)
+    // The order of the requests varies, and the same deck must give the same page.
+    const files = (await listFirstSlideResources(page)).sort()
     const canvas = page.locator(SLIDEV_SELECTORS.canvas)
     const size = await canvas.evaluate(
       ({ style }) =>

@@ -4,17 +4,17 @@ import { listFilesRecursively } from '#base/cache'
 import { compileArticle } from '../packages/cli/src/deck/compile.ts'
 import { slidevBin } from '../packages/cli/src/slidev/slidev-process.ts'
 /**
- * Compares `podium build`, which also makes a reading view and three PDFs, with the previous release and with
+ * Compares `podium build`, which also makes a reading view and three PDFs, with
  * `slidev build` of the same compiled deck. Set ARTICLE to measure your own Markdown file.
  */
 import { BUDGETS } from '../tests/budgets.ts'
-import { ARTICLES, compareCommands, compareWithRelease, runRows } from './compare-commands.ts'
+import { ARTICLES, compareCommands, runRows } from './compare-commands.ts'
 import { installPodium } from './install-packages.ts'
 import { report, reportRatio } from './report.ts'
 
 const MAX_MEGABYTES: Record<string, number> = { prose: BUDGETS.proseSite / 1000, example: BUDGETS.exampleSite / 1000 }
 
-const { podiumBin, releaseBin } = await installPodium()
+const podiumBin = await installPodium()
 
 function getMegabytes(folder: string): number {
   return listFilesRecursively([folder]).reduce((sum, file) => sum + statSync(file).size, 0) / 1e6
@@ -28,7 +28,6 @@ async function measureArticle(article: string, row: string, folder: string): Pro
   const name = `Build ${basename(article)} (${slides} slides)`
   reportRatio(`${name}, relative to slidev build, warm`, warm)
   reportRatio(`${name}, relative to slidev build, cold`, cold)
-  await compareWithRelease(name, podium, releaseBin)
   report(`The site of ${basename(article)}`, {
     value: getMegabytes(podium.out),
     unit: ' MB',

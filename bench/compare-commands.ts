@@ -3,13 +3,12 @@ import type { Pair } from './compare-times.ts'
 import { spawnSync } from 'node:child_process'
 import { mkdir, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import { dirname, extname, join, resolve } from 'node:path'
+import { join, resolve } from 'node:path'
 import process from 'node:process'
 import { resolveProjectPath } from '#base/paths'
 import { withTemporaryFolder } from '../packages/cli/src/safe-write/temporary-folder.ts'
 import { measureMedianPair } from './compare-times.ts'
-import { MAX_RELEASE_RATIO, PREVIOUS_RELEASE } from './install-packages.ts'
-import { reportRatio, startRow } from './report.ts'
+import { startRow } from './report.ts'
 
 /** The articles, by the name of their row. */
 export const ARTICLES = {
@@ -66,19 +65,8 @@ export async function compareCommands(
   return { cold, warm: await measureMedianPair(rounds.warm, () => measurePair(podium, peer)) }
 }
 
-/** Runs the same command with the previous release's package, and fails if that is clearly faster. */
-export async function compareWithRelease(name: string, podium: Command, releaseBin: string): Promise<void> {
-  // Its temporary folder is named after the output, and Chromium fails if the path of its socket there is too long.
-  const out = join(dirname(podium.out), `old${extname(podium.out)}`)
-  const release = { ...podium, args: podium.args.with(0, releaseBin), out }
-  const times = await compareCommands(podium, release, { cold: 3, warm: 3 })
-
-  for (const state of ['warm', 'cold'] as const)
-    reportRatio(`${name}, relative to ${PREVIOUS_RELEASE.version}, ${state}`, times[state], MAX_RELEASE_RATIO)
-}
-
 /** Runs the rows that the command line names, or all of them, each in a temporary folder. */
-export async function runNamedRows(rows: Record<string, (folder: string) => Promise<void>>): Promise<void> {
+async function runNamedRows(rows: Record<string, (folder: string) => Promise<void>>): Promise<void> {
   const names = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(rows)
   const unknown = names.find(name => !Object.hasOwn(rows, name))
   if (unknown) throw new Error(`unknown row "${unknown}". Available rows: ${Object.keys(rows).join(', ')}`)

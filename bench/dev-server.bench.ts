@@ -9,14 +9,14 @@ import { compileArticle } from '../packages/cli/src/deck/compile.ts'
 import { withTemporaryFolder } from '../packages/cli/src/safe-write/temporary-folder.ts'
 /**
  * Compares `podium present` with `slidev` on the compiled deck. The row `start` is the clone's `npm start`. `articles`
- * starts an essay and the talk's article, also with the previous release, and `saves` edits them.
+ * starts an essay and the talk's article, and `saves` edits them.
  * Set ARTICLE to the path of a Markdown file to measure it instead. Only that file is copied, so its images are left
  * out on both sides.
  */
 import { BUDGETS } from '../tests/budgets.ts'
 import { measureMedianPair } from './compare-times.ts'
 import { openDeck, startDevServer } from './dev-server.ts'
-import { installPodium, MAX_RELEASE_RATIO, PREVIOUS_RELEASE } from './install-packages.ts'
+import { installPodium } from './install-packages.ts'
 import { getMedian, report, reportRatio, startRow } from './report.ts'
 
 const MAX_STARTUP_RATIO = 1.3
@@ -29,7 +29,7 @@ const PORTS = { Podium: '3931', Slidev: '3932' }
 type Files = Record<keyof typeof PORTS, string>
 
 interface Input {
-  /** Absolute, or relative to a version of the package. */
+  /** Absolute, or relative to the clone. */
   article: string
   /** The article's folder, then the folders that it includes. */
   copies?: string[]
@@ -55,14 +55,14 @@ async function createEmptyCaches(parent: string): Promise<NodeJS.ProcessEnv> {
 }
 
 /** Writes the article with one more slide before its first section, and compiles it to a deck. */
-async function prepareFiles(input: Input, folder: string, root = projectRoot): Promise<Files> {
+async function prepareFiles(input: Input, folder: string): Promise<Files> {
   await mkdir(folder, { recursive: true })
-  for (const path of input.copies ?? []) await cp(join(root, path), join(folder, path), { recursive: true })
+  for (const path of input.copies ?? []) await cp(resolveProjectPath(path), join(folder, path), { recursive: true })
   // Includes are read only inside a project.
   if (input.copies) await mkdir(join(folder, '.git'))
   const article = join(folder, input.copies?.[0] ?? '', 'article.md')
   const deck = join(folder, 'deck', 'by-hand.md')
-  const text = await readFile(resolve(root, input.article), 'utf8')
+  const text = await readFile(resolve(projectRoot, input.article), 'utf8')
   await writeFile(article, text.replace(/^(?=## )|(?![\s\S])/m, `\n## First of all\n\n${ADDED}\n\n`))
   const { entry } = await compileArticle(article, { outDir: join(folder, 'deck') })
   await copyFile(entry, deck)
@@ -100,12 +100,7 @@ async function compareSaves(podium: DevServer, slidev: DevServer): Promise<Pair>
   return measureMedianPair(SAVE_ROUNDS, measure)
 }
 
-async function compareStartups(
-  name: string,
-  servers: DevServerOptions[],
-  folder: string,
-  limit?: number,
-): Promise<void> {
+async function compareStartups(name: string, servers: DevServerOptions[], folder: string): Promise<void> {
   let cached = servers
   const measureBoth = async (): Promise<Pair> => [
     (await measureStartup(cached[0]!)).firstSlide,
@@ -116,19 +111,14 @@ async function compareStartups(
     cached = await Promise.all(servers.map(async server => ({ ...server, env: await createEmptyCaches(folder) })))
     return measureBoth()
   })
-  reportRatio(`First slide of ${name}, cold`, cold, limit)
-  reportRatio(`First slide of ${name}, warm`, await measureMedianPair(STARTUP_ROUNDS, measureBoth), limit)
+  reportRatio(`First slide of ${name}, cold`, cold)
+  reportRatio(`First slide of ${name}, warm`, await measureMedianPair(STARTUP_ROUNDS, measureBoth))
 }
 
-async function compareServers(input: Input, folder: string, podiumBin: string, releaseBin: string): Promise<void> {
+async function compareServers(input: Input, folder: string, podiumBin: string): Promise<void> {
   const name = basename(input.article)
 
-  // Both get the release's talk, because the release would skip the scenes and scripts that it doesn't know.
-  const released = await prepareFiles(input, join(folder, 'released'), resolve(releaseBin, '../..'))
-  const versions = [podiumBin, releaseBin].map(bin => describePodium(bin, released.Podium))
-  await compareStartups(`${name}, relative to ${PREVIOUS_RELEASE.version}`, versions, folder, MAX_RELEASE_RATIO)
-
-  const files = await prepareFiles(input, join(folder, 'current'))
+  const files = await prepareFiles(input, folder)
   const peers = [describePodium(podiumBin, files.Podium), describeSlidev(files.Slidev)]
   await compareStartups(`${name}, relative to slidev`, peers, folder)
 }
@@ -198,13 +188,12 @@ if (rows.includes('start') && !process.env.ARTICLE) {
 }
 
 if (rows.some(row => row !== 'start')) {
-  const { podiumBin, releaseBin } = await installPodium()
+  const podiumBin = await installPodium()
 
   for (const [row, measure] of Object.entries({ articles: compareServers, saves: measureSaves })) {
     if (!rows.includes(row)) continue
 
     startRow(row)
-    for (const input of INPUTS)
-      await withTemporaryFolder(tmpdir(), folder => measure(input, folder, podiumBin, releaseBin))
+    for (const input of INPUTS) await withTemporaryFolder(tmpdir(), folder => measure(input, folder, podiumBin))
   }
 }

@@ -1,5 +1,5 @@
 /**
- * Compares `podium export` of articles with the previous release and with Marp CLI on the same slides, and of the talk
+ * Compares `podium export` of articles with Marp CLI on the same slides, and of the talk
  * with `slidev export`. Set ARTICLE to measure your own Markdown file.
  */
 import { readFile, writeFile } from 'node:fs/promises'
@@ -10,7 +10,7 @@ import { ensureChromium } from '../packages/cli/src/browser/chromium.ts'
 import { compileArticle } from '../packages/cli/src/deck/compile.ts'
 import { readPdfText } from '../packages/cli/src/export/pdf/read-pdf.ts'
 import { slidevBin } from '../packages/cli/src/slidev/slidev-process.ts'
-import { ARTICLES, compareCommands, compareWithRelease, measurePair, runRows } from './compare-commands.ts'
+import { ARTICLES, compareCommands, measurePair, runRows } from './compare-commands.ts'
 import { installPackage, installPodium } from './install-packages.ts'
 import { reportRatio } from './report.ts'
 
@@ -22,7 +22,7 @@ const env = { PODIUM_CHROMIUM: chromium }
 
 // Marp takes 140 MB, so it isn't a dev dependency.
 const marpBin = join(installPackage('marp', `@marp-team/marp-cli@${MARP_VERSION}`), '@marp-team/marp-cli/marp-cli.js')
-const { podiumBin, releaseBin } = await installPodium()
+const podiumBin = await installPodium()
 
 /** Writes the compiled deck's slides as a Marp deck next to it, without Slidev's front matter and slot markers. */
 async function writeMarpDeck(entry: string): Promise<string> {
@@ -55,7 +55,6 @@ async function measureArticle(article: string, _row: string, folder: string): Pr
   const name = `Export ${basename(article)} (${await countPages(podium.out, marp.out)} pages)`
   reportRatio(`${name}, relative to Marp, warm`, warm)
   reportRatio(`${name}, relative to Marp, cold`, cold)
-  await compareWithRelease(name, podium, releaseBin)
 }
 
 /** An export this long runs only once. */

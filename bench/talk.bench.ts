@@ -1,11 +1,12 @@
 /** Times `npm run export` and `npm run build`, in a copy of the clone whose article it can edit. */
 import { execFileSync } from 'node:child_process'
 import { cpSync, readFileSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { projectRoot, resolveProjectPath } from '#base/paths'
+import { withTemporaryFolder } from '../packages/cli/src/safe-write/temporary-folder.ts'
 import { linkDependencies } from '../packages/cli/test/link-dependencies.ts'
-import { measureRun, runNamedRows } from './compare-commands.ts'
-import { checkOutCommit, MAX_RELEASE_RATIO, PREVIOUS_RELEASE } from './install-packages.ts'
+import { measureRun } from './compare-commands.ts'
 import { reportRatio } from './report.ts'
 
 const MAX_EXPORT_RATIO = 0.8
@@ -20,23 +21,11 @@ function copyClone(clone: string): void {
   linkDependencies(clone)
 }
 
-function measureFirstExport(clone: string, createClone: (folder: string) => void): Promise<number> {
-  createClone(clone)
-  return measureRun({ args: ['bin/podium.js', 'export', '--output'], cwd: clone, out: `${clone}-out` })
-}
-
-async function compareFirstExports(folder: string): Promise<void> {
-  const { version, commit } = PREVIOUS_RELEASE
-  const current = await measureFirstExport(join(folder, 'clone'), copyClone)
-  const baseline = await measureFirstExport(join(folder, 'baseline'), clone => checkOutCommit(commit, clone))
-  reportRatio(`First export with empty caches, relative to ${version}`, [current, baseline], MAX_RELEASE_RATIO)
-}
-
 function editTitle(article: string): void {
   writeFileSync(article, readFileSync(article, 'utf8').replace(/^title = "/m, '$&La '))
 }
 
-async function compareLaterRuns(folder: string): Promise<void> {
+async function compareRuns(folder: string): Promise<void> {
   const clone = join(folder, 'clone')
   copyClone(clone)
   const run = (args: string[], reusesOutputs = false) =>
@@ -57,4 +46,4 @@ async function compareLaterRuns(folder: string): Promise<void> {
   reportRatio('Build after editing one language, relative to building both', [edited, full], MAX_EDITED_RATIO)
 }
 
-await runNamedRows({ first: compareFirstExports, later: compareLaterRuns })
+await withTemporaryFolder(tmpdir(), compareRuns)

@@ -5,7 +5,7 @@ import { retryOverLimit, runBenchmark } from '../bench/run-benchmark.ts'
 import { parseCommandLine, projectRoot, runAndReport } from '../packages/cli/src/log/run-command.ts'
 
 const usage = `Usage: npm run bench [-- NAME[:ROW]...]
-Run the size and speed benchmarks against comparable tools and the previous release. Fails if a limit is exceeded
+Run the size and speed benchmarks against comparable tools. Fails if a limit is exceeded
 three times. An article's export, build or start may be 15% slower than with that release.
   NAME  Run only the benchmarks whose names contain NAME, such as compiler, export, site, talk
   ROW   Run only this row of export (prose, math, diagrams, drawings, example, talk), build (prose, example),

@@ -30,19 +30,16 @@ export function checkpoint(simulation: Simulation): Simulation {
   return deepCopy(simulation)
 }
 
-/** The last message remains, because the next one's ID derives from it. */
-function omitHistory(simulation: Simulation): Simulation {
-  return { ...simulation, trace: simulation.trace.slice(-1) }
-}
-
 /** Like `checkpoint`, but without the message history. */
 export function copyWithoutHistory(simulation: Simulation): Simulation {
-  return checkpoint(omitHistory(simulation))
+  // The last message remains, because the next one's ID derives from it.
+  return checkpoint({ ...simulation, trace: simulation.trace.slice(-1) })
 }
 
 /** Serializes a simulation without its message history: 60 kB gzipped for a small cluster. */
 export function serializeSimulation(simulation: Simulation): string {
-  return stringify(omitHistory(simulation))
+  // The text records shared references, which differ between a run and its checkpoint until both are copied.
+  return stringify(copyWithoutHistory(simulation))
 }
 
 /** Restores a simulation from the output of `serializeSimulation`. */

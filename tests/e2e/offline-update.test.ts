@@ -5,7 +5,7 @@ import type { Browser, Page } from 'playwright-chromium'
 import { appendFile, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import { tmpdir } from 'node:os'
-import { dirname, join } from 'node:path'
+import { dirname, extname, join } from 'node:path'
 import { build } from 'rolldown'
 import { afterAll, afterEach, beforeEach, expect, it } from 'vitest'
 import { writeServiceWorker } from '../../packages/cli/src/site/generate-service-worker.ts'
@@ -21,6 +21,7 @@ const stallInBody: Fault = response => response.writeHead(200, { 'content-type':
 const sendUnavailable: Fault = response => response.writeHead(503).end('Unavailable')
 const sendNotFound: Fault = response => response.writeHead(404).end('Not found')
 
+const CONTENT_TYPES: Record<string, string> = { '.js': 'text/javascript', '.json': 'application/json' }
 const VIDEO = 'lesson/images/clip-0a1b2c3d.webm'
 
 let browser: Browser
@@ -39,7 +40,7 @@ async function respond(request: IncomingMessage, response: ServerResponse) {
 
   const body = await readFile(join(folder, path, path.endsWith('/') ? 'index.html' : '')).catch(() => undefined)
   if (!body) return void sendNotFound(response)
-  const type = path.endsWith('.js') ? 'text/javascript' : 'text/html'
+  const type = CONTENT_TYPES[extname(path)] ?? 'text/html'
   response.writeHead(200, { 'content-type': type, 'cache-control': 'no-store' }).end(body)
 }
 

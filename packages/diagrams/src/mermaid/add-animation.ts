@@ -36,8 +36,8 @@ export async function addUnfoldAnimation(
   let before = 0
   return drawings.map((drawing, i) => {
     const moveIndexes = order.slice(before, (before += edgeKeys[i]!.length))
-    const film = escapeHtml(JSON.stringify(sliceAnimation(animation, moveIndexes)))
-    return { ...drawing, svg: drawing.svg.replace('<svg ', () => `<svg data-film="${film}" `) }
+    const json = escapeHtml(JSON.stringify(sliceAnimation(animation, moveIndexes)))
+    return { ...drawing, svg: drawing.svg.replace('<svg ', () => `<svg data-film="${json}" `) }
   })
 }
 

@@ -11,6 +11,11 @@ export const COMMANDS: Readonly<Record<string, CommandEntry>> = {
     description: 'Create a project with a sample article and a GitHub Pages workflow',
     load: () => import('./commands/init.ts'),
   },
+  import: {
+    description: 'Convert a PowerPoint deck, PDF, web page or document to Markdown and images',
+    isSlow: true,
+    load: () => import('./commands/import.ts'),
+  },
   outline: {
     description: 'Write a talk from an article, with a model or in your own words, and check its facts',
     load: () => import('./commands/outline.ts'),

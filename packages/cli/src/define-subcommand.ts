@@ -11,6 +11,8 @@ import { quoteArgument } from './format-shell-command.ts'
 interface ArgOptions {
   /** The next argument is this option's value, even if it starts with a dash. */
   allowsDash?: boolean
+  /** A URL may stand in place of the path. */
+  allowsUrl?: boolean
 }
 
 type CommandArgs = Record<string, ArgDef & ArgOptions>
@@ -112,11 +114,11 @@ function describeUrlFix(url: string, kind: string): string {
 }
 
 /** Rejects a URL in place of a path, which would otherwise be reported as missing, or created as a folder. */
-function assertNoUrls(argv: string[], args: ArgsDef): void {
+function assertNoUrls(argv: string[], args: CommandArgs): void {
   const { positionals } = parseArgs({ args: argv, options: toParseArgsOptions(args), strict: false })
 
-  for (const [name, { type, valueHint = '' }] of Object.entries(args)) {
-    if (type !== 'positional' && !PATH_HINTS.has(valueHint)) continue
+  for (const [name, { type, valueHint = '', allowsUrl }] of Object.entries(args)) {
+    if (allowsUrl || (type !== 'positional' && !PATH_HINTS.has(valueHint))) continue
 
     const paths = type === 'positional' ? positionals : getOptionValues(argv, args, name)
     const url = paths.find(path => RE_URL.test(path))

@@ -9,6 +9,7 @@ import { visit } from 'unist-util-visit'
 
 /** Characters that are shown side by side, without their whitespace. */
 export interface TextRun {
+  /** Empty for a line that can't be compared, although a loss may start on it. */
   text: string
   /** 1-based. */
   line: number
@@ -120,8 +121,10 @@ function listRuns(node: Nodes, source: string): TextRun[] {
       return splitIntoRuns(getHtmlText(node.value.replace(/<\/?[a-z]/gi, `${GAP}$&`)), line)
     case 'table': {
       // GFM drops the end of a row with too many cells. Podium keeps it, and so reads the row differently.
-      const rows = node.children.filter(row => row.children.length <= node.children[0]!.children.length)
-      return rows.flatMap(row => listRuns(row, source))
+      const columns = node.children[0]!.children.length
+      return node.children.flatMap(row =>
+        row.children.length > columns ? [{ text: '', line: row.position!.start.line }] : listRuns(row, source),
+      )
     }
     case 'footnoteDefinition':
       return []

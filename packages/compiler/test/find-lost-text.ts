@@ -23,6 +23,8 @@ function getReadingText(source: string, file: string): string {
   return toComparableText(title + passages.map(getPassageText).join(''))
 }
 
+const hasText = ({ text }: TextRun) => text !== ''
+
 /** Looks for each run after the one before it. Returns the missing runs, with neighbours in one group. */
 function findMissingRuns(runs: TextRun[], readingText: string): TextRun[][] {
   const groups: TextRun[][] = [[]]
@@ -38,7 +40,7 @@ function findMissingRuns(runs: TextRun[], readingText: string): TextRun[][] {
       readingText.slice(cursor, end).includes(text) && !readingText.includes(text, end)
     const mayBeChance = () => run.text.length === 1 || (index > cursor && runs.slice(position + 1).some(isPassed))
 
-    if (index < 0 || (group.length > 0 && mayBeChance())) {
+    if (!hasText(run) || index < 0 || (group.some(hasText) && mayBeChance())) {
       group.push(run)
     } else {
       cursor = end
@@ -46,7 +48,7 @@ function findMissingRuns(runs: TextRun[], readingText: string): TextRun[][] {
     }
   }
 
-  return groups.filter(group => group.length > 0)
+  return groups.filter(group => group.some(hasText))
 }
 
 /**
@@ -68,9 +70,9 @@ export function findLostText(source: string, file: string): LostText[] {
 
   return groups.flatMap(group => {
     let reportedAs: string | undefined
-    return group.map(run => {
+    return group.flatMap(run => {
       reportedAs ??= codes.get(run.line)
-      return { ...run, reportedAs }
+      return hasText(run) ? [{ ...run, reportedAs }] : []
     })
   })
 }

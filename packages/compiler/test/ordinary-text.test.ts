@@ -75,6 +75,7 @@ describe('the reading view', () => {
     '%%time is a magic, like `%%bash`.',
     '| Sign | Meaning |\n| - | - |\n| %% | Remainder |\n| %% | Percent |',
     'Pipe it with |> %% and\n%%',
+    '| a | [[b]] |\n| - | - |\n| %%c | d | x |\n\n| e | `%%f` |\n| - | - |\n| g | [[h]] |',
   ])('reports the comment in %j', source => {
     const codes = findLostText(source, 'a.md').map(({ reportedAs }) => reportedAs)
 

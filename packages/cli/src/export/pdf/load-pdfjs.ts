@@ -1,4 +1,16 @@
+import type { Canvas } from '@napi-rs/canvas'
 import type * as Pdfjs from 'pdfjs-dist'
+import { createRequire } from 'node:module'
+import { dirname } from 'node:path'
+
+type RenderOptions = Parameters<Pdfjs.PDFPageProxy['render']>[0]
+
+export interface DrawOptions extends Pick<RenderOptions, 'annotationMode' | 'operationsFilter'> {
+  /** Pixels per point. */
+  scale: number
+  /** The part to draw, in points from the top left corner of the page as it is shown. */
+  box?: { left: number; top: number; right: number; bottom: number }
+}
 
 const RE_CANVAS_WARNING = /^Warning: Cannot (?:load "@napi-rs\/canvas"|polyfill)/
 
@@ -29,6 +41,42 @@ export async function withPdfDocument<T>(
   read: (pdf: Pdfjs.PDFDocumentProxy) => Promise<T>,
 ): Promise<T> {
   const { getDocument } = await loadPdfjs()
-  const task = getDocument({ data: new Uint8Array(bytes), verbosity: 0 })
+  const folder = dirname(createRequire(import.meta.url).resolve('pdfjs-dist/package.json'))
+  const task = getDocument({
+    data: new Uint8Array(bytes),
+    verbosity: 0,
+    cMapUrl: `${folder}/cmaps/`,
+    iccUrl: `${folder}/iccs/`,
+    standardFontDataUrl: `${folder}/standard_fonts/`,
+    wasmUrl: `${folder}/wasm/`,
+  })
+
   return task.promise.then(read).finally(() => task.destroy())
+}
+
+/** Whether the optional dependency that `drawPdfPage` needs is installed. */
+export function canDrawPdf(): Promise<boolean> {
+  return import('@napi-rs/canvas').then(
+    () => true,
+    () => false,
+  )
+}
+
+/** Draws a page on white. By default it leaves out annotations, which are often a reviewer's comments. */
+export async function drawPdfPage(page: Pdfjs.PDFPageProxy, { scale, box, ...options }: DrawOptions): Promise<Canvas> {
+  const { createCanvas } = await import('@napi-rs/canvas')
+  const { AnnotationMode } = await loadPdfjs()
+
+  const { width, height } = page.getViewport({ scale: 1 })
+  const { left, top, right, bottom } = box ?? { left: 0, top: 0, right: width, bottom: height }
+  const toPixels = (points: number): number => Math.max(1, Math.round(points * scale))
+  const canvas = createCanvas(toPixels(right - left), toPixels(bottom - top))
+
+  await page.render({
+    canvas: canvas as unknown as HTMLCanvasElement,
+    viewport: page.getViewport({ scale, offsetX: -left * scale, offsetY: -top * scale }),
+    annotationMode: AnnotationMode.DISABLE,
+    ...options,
+  }).promise
+  return canvas
 }

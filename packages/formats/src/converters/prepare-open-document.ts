@@ -5,11 +5,11 @@ import { XMLSerializer } from '@xmldom/xmldom'
 import { strToU8, zipSync } from 'fflate'
 import { isInvisibleOn, WHITE } from './colours.ts'
 import { isBlackOrWhite } from './covered-content.ts'
+import { findDescendants, getAttribute, getChildren, parsePart, removeElement } from './office/xml.ts'
 import { listZipEntries } from './read-zip.ts'
 import { createSizeBudget } from './size-budget.ts'
 import { MAX_UNPACKED_BYTES } from './unpack.ts'
 import { MAX_XML_BYTES } from './word/convert.ts'
-import { findDescendants, getAttribute, getChildren, parsePart, removeElement } from './word/xml.ts'
 
 const SHAPES = ['rect', 'custom-shape', 'ellipse', 'circle', 'polygon', 'path', 'frame']
 const MIN_OPACITY_PERCENT = 80

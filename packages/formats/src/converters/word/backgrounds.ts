@@ -2,7 +2,6 @@
 import type { Element } from '@xmldom/xmldom'
 import type { Styles } from './styles.ts'
 import { BLACK, isInvisibleOn, WHITE } from '../colours.ts'
-import { findProperty } from './styles.ts'
 import {
   findChild,
   findChildren,
@@ -12,7 +11,8 @@ import {
   getName,
   listContent,
   readValue,
-} from './xml.ts'
+} from '../office/xml.ts'
+import { findProperty } from './styles.ts'
 
 /** A background of several or unknown colours, on which all text counts as visible. */
 const PATTERN = 'pattern'

@@ -1,11 +1,11 @@
 import type { Element } from '@xmldom/xmldom'
 import type { FootnoteReference, Image, RootContent } from 'mdast'
+import type { WordPackage } from '../office/read-parts.ts'
 import type { Crop } from '../types.ts'
 import type { WarningLog } from '../warnings.ts'
 import type { Field } from './field-codes.ts'
 import type { Numbering } from './numbering.ts'
 import type { WordBlock, WordParagraph } from './paragraphs.ts'
-import type { WordPackage } from './read-docx-parts.ts'
 import type { Styles } from './styles.ts'
 
 /** An image node that gets its URL once the file is cropped and stored. */

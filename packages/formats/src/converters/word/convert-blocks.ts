@@ -1,11 +1,8 @@
 import type { Heading, Paragraph, RootContent } from 'mdast'
+import type { Span } from '../office/spans-to-markdown.ts'
 import type { WordBlock, WordParagraph } from './paragraphs.ts'
-import type { Span } from './spans-to-markdown.ts'
 import { createText } from '#compiler/source'
 /** Groups Word's flat paragraphs into Markdown blocks. */
-import { markContinuations, markSchedules, markTerms, splitAtLineBreaks } from './indentation.ts'
-import { buildLists, joinCodeLines } from './lists.ts'
-import { createSpan, isWordParagraph, prependLabel } from './paragraphs.ts'
 import {
   GAP,
   getSpanText,
@@ -16,7 +13,10 @@ import {
   markColours,
   removeMarks,
   toPhrasing,
-} from './spans-to-markdown.ts'
+} from '../office/spans-to-markdown.ts'
+import { markContinuations, markSchedules, markTerms, splitAtLineBreaks } from './indentation.ts'
+import { buildLists, joinCodeLines } from './lists.ts'
+import { createSpan, isWordParagraph, prependLabel } from './paragraphs.ts'
 import { createTable } from './tables.ts'
 import { convertTypedLists } from './typed-lists.ts'
 

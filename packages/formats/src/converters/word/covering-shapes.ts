@@ -1,7 +1,7 @@
 /** Finds the shapes that people draw over a name or a face. Markdown would show what is below them. */
 import type { Element } from '@xmldom/xmldom'
 import { isBlackOrWhite } from '../covered-content.ts'
-import { findChild, findDescendants, getAttribute, getChildren, getName } from './xml.ts'
+import { findChild, findDescendants, getAttribute, getChildren, getName } from '../office/xml.ts'
 
 const EMU_PER_POINT = 12_700
 /** In points. Anything thinner is a rule. */

@@ -5,9 +5,7 @@ import type { WordContext } from './context.ts'
 import type { WordBlock } from './paragraphs.ts'
 import { createText } from '#compiler/source'
 import { COVERED_COMMENT } from '../covered-content.ts'
-import { isCoveringShape } from './covering-shapes.ts'
-import { isRotated, readCornerRadius, readCrop } from './images.ts'
-import { readXmlPart } from './read-docx-parts.ts'
+import { readXmlPart } from '../office/read-parts.ts'
 import {
   findChild,
   findChildren,
@@ -16,7 +14,9 @@ import {
   getChildren,
   getName,
   selectAlternative,
-} from './xml.ts'
+} from '../office/xml.ts'
+import { isCoveringShape } from './covering-shapes.ts'
+import { isRotated, readCornerRadius, readCrop } from './images.ts'
 
 /** `blocks` follow the paragraph that the drawing is anchored to. */
 export interface Drawing {

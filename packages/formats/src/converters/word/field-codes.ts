@@ -1,9 +1,9 @@
 /** A field is an instruction, which Word doesn't show, followed by its last result, which it does. */
 import type { Element } from '@xmldom/xmldom'
 import type { WordContext } from './context.ts'
-import { decodeSymbols } from './decode-symbol-fonts.ts'
-import { GAP } from './spans-to-markdown.ts'
-import { findChild, findChildren, getAttribute, readToggle, readValue } from './xml.ts'
+import { decodeSymbols } from '../office/decode-symbol-fonts.ts'
+import { GAP } from '../office/spans-to-markdown.ts'
+import { findChild, findChildren, getAttribute, readToggle, readValue } from '../office/xml.ts'
 
 export interface Field {
   instruction: string

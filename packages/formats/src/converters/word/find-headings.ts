@@ -1,10 +1,10 @@
 /** Finds a document's title and headings. */
 import type { Role, WordBlock, WordParagraph } from './paragraphs.ts'
 import { RE_SPEAKER_LINE, toPlainText } from '#compiler/source'
+import { getSpanText, hasText, hasWords, isBlank, toPhrasing } from '../office/spans-to-markdown.ts'
 import { markContinuations } from './indentation.ts'
 import { isWordParagraph } from './paragraphs.ts'
 import { splitRunInHeadings } from './run-in-headings.ts'
-import { getSpanText, hasText, hasWords, isBlank, toPhrasing } from './spans-to-markdown.ts'
 import { convertTypedLists } from './typed-lists.ts'
 
 const MAX_HEADING_LENGTH = 80

@@ -1,5 +1,5 @@
 import type { Element } from '@xmldom/xmldom'
-import { findChild, getAttribute, getChildren, getName, readToggle } from './xml.ts'
+import { findChild, getAttribute, getChildren, getName, readToggle } from '../office/xml.ts'
 
 export interface HiddenStyles {
   /** Whether the document defaults hide text. */

@@ -7,7 +7,7 @@ import type { WordContext } from './context.ts'
 import { createCropJob } from '../../images/crop-image.ts'
 import { UNKNOWN_CROP } from '../../images/plan-crop.ts'
 import { isJpeg } from '../../images/strip-jpeg.ts'
-import { findChild, findDescendants, getName } from './xml.ts'
+import { findChild, findDescendants, getName } from '../office/xml.ts'
 
 const EDGES = ['left', 'top', 'right', 'bottom'] as const
 const MAX_TILT_DEGREES = 30

@@ -1,8 +1,8 @@
 /** In documents that are formatted by hand, indentation and line breaks say what belongs together. */
+import type { Span } from '../office/spans-to-markdown.ts'
 import type { WordBlock, WordParagraph } from './paragraphs.ts'
-import type { Span } from './spans-to-markdown.ts'
+import { getSpanText, groupAdjacent, hasText, isBlank } from '../office/spans-to-markdown.ts'
 import { isWordParagraph } from './paragraphs.ts'
-import { getSpanText, groupAdjacent, hasText, isBlank } from './spans-to-markdown.ts'
 
 /** In twips. Indents that were dragged with the mouse differ by less. */
 export const INDENT_TOLERANCE = 100

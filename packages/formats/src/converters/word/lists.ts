@@ -1,8 +1,8 @@
 import type { Code, List, ListItem, Paragraph } from 'mdast'
 import type { ListMarker } from './numbering.ts'
 import type { WordParagraph } from './paragraphs.ts'
+import { getSpanText, hasText, isBlank, toPhrasing } from '../office/spans-to-markdown.ts'
 import { prependLabel, TAB_WIDTH } from './paragraphs.ts'
-import { getSpanText, hasText, isBlank, toPhrasing } from './spans-to-markdown.ts'
 
 declare module 'mdast' {
   interface ListItemData {

@@ -2,7 +2,7 @@
 import type { Element } from '@xmldom/xmldom'
 import type { ImportLocation } from '../types.ts'
 import type { WordParagraph } from './paragraphs.ts'
-import { getSpanText } from './spans-to-markdown.ts'
+import { getSpanText } from '../office/spans-to-markdown.ts'
 
 const MAX_EXCERPT_LENGTH = 40
 

@@ -3,9 +3,9 @@ import type { Element } from '@xmldom/xmldom'
 import type { WarningSink } from '../types.ts'
 import type { Styles } from './styles.ts'
 import { formatOrdinal } from '#compiler/source'
-import { decodeSymbols } from './decode-symbol-fonts.ts'
+import { decodeSymbols } from '../office/decode-symbol-fonts.ts'
+import { findChild, findChildren, getAttribute, readToggle, readValue } from '../office/xml.ts'
 import { findProperty } from './styles.ts'
-import { findChild, findChildren, getAttribute, readToggle, readValue } from './xml.ts'
 
 export interface ListMarker {
   listId: string

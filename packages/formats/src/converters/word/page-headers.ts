@@ -1,8 +1,8 @@
 /** Page headers and footers aren't imported, but one of them may have the document's only title. */
 import type { Element } from '@xmldom/xmldom'
-import type { Relationships, WordPackage } from './read-docx-parts.ts'
-import { readXmlPart } from './read-docx-parts.ts'
-import { findChild, findDescendants, getAttribute, getChildren, getName } from './xml.ts'
+import type { Relationships, WordPackage } from '../office/read-parts.ts'
+import { readXmlPart } from '../office/read-parts.ts'
+import { findChild, findDescendants, getAttribute, getChildren, getName } from '../office/xml.ts'
 
 const MAX_TITLE_LENGTH = 80
 

@@ -1,16 +1,16 @@
 import type { Element } from '@xmldom/xmldom'
 import type { RootContent } from 'mdast'
+import type { Span } from '../office/spans-to-markdown.ts'
 import type { WordContext } from './context.ts'
 import type { ListMarker } from './numbering.ts'
-import type { Span } from './spans-to-markdown.ts'
 import { createText } from '#compiler/source'
 /** Reads a document body as a flat list of paragraphs with their roles, and converted tables. */
+import { getSpanText, hasText, isBlank, markGaps } from '../office/spans-to-markdown.ts'
+import { findChild, getAttribute, getName, listContent, readToggle, readValue } from '../office/xml.ts'
 import { readIndent } from './numbering.ts'
 import { readParagraphContent } from './read-text-runs.ts'
-import { getSpanText, hasText, isBlank, markGaps } from './spans-to-markdown.ts'
 import { findProperty, getStyleName } from './styles.ts'
 import { convertTable } from './tables.ts'
-import { findChild, getAttribute, getName, listContent, readToggle, readValue } from './xml.ts'
 
 export type Role =
   | 'text'

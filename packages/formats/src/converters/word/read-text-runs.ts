@@ -1,17 +1,14 @@
 /** Reads the content of a paragraph as a flat list of formatted spans. */
 import type { Element } from '@xmldom/xmldom'
 import type { PhrasingContent } from 'mdast'
+import type { Mark, Span } from '../office/spans-to-markdown.ts'
 import type { WordContext } from './context.ts'
 import type { WordBlock } from './paragraphs.ts'
-import type { Mark, Span } from './spans-to-markdown.ts'
 import { createText } from '#compiler/source'
 import { isColourful } from '../colours.ts'
-import { decodeSymbols } from './decode-symbol-fonts.ts'
-import { readDrawing } from './drawings.ts'
-import { getFieldLink, readFieldCharacter } from './field-codes.ts'
-import { convertFormula } from './formulas.ts'
-import { GAP } from './spans-to-markdown.ts'
-import { findProperty, getStyleName } from './styles.ts'
+import { decodeSymbols } from '../office/decode-symbol-fonts.ts'
+import { convertFormula } from '../office/formulas.ts'
+import { GAP } from '../office/spans-to-markdown.ts'
 import {
   findChild,
   findChildren,
@@ -21,7 +18,10 @@ import {
   readToggle,
   readValue,
   selectAlternative,
-} from './xml.ts'
+} from '../office/xml.ts'
+import { readDrawing } from './drawings.ts'
+import { getFieldLink, readFieldCharacter } from './field-codes.ts'
+import { findProperty, getStyleName } from './styles.ts'
 
 /** `attached` has the content of text boxes and SmartArt. */
 export interface ParagraphContent {

@@ -2,10 +2,10 @@
 import type { Element } from '@xmldom/xmldom'
 import type { Styles } from './styles.ts'
 import { BLACK, isInvisibleOn, WHITE } from '../colours.ts'
+import { GAP } from '../office/spans-to-markdown.ts'
+import { findChild, getAttribute, getChildren, getName, listContent, readValue, removeElement } from '../office/xml.ts'
 import { readCellShading, readDrawingBackground, readHighlight, readShading } from './backgrounds.ts'
-import { GAP } from './spans-to-markdown.ts'
 import { findProperty } from './styles.ts'
-import { findChild, getAttribute, getChildren, getName, listContent, readValue, removeElement } from './xml.ts'
 
 const TEXT = ['w:t', 'm:t', 'w:sym']
 const MATH_GAP = '□'

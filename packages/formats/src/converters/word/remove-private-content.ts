@@ -1,7 +1,15 @@
 /** Removes what Word doesn't show in the final document: hidden text and objects, and tracked deletions. */
 import type { Element } from '@xmldom/xmldom'
 import type { HiddenStyles } from './hidden-styles.ts'
-import { findChild, findDescendants, getAttribute, getChildren, getName, readToggle, removeElement } from './xml.ts'
+import {
+  findChild,
+  findDescendants,
+  getAttribute,
+  getChildren,
+  getName,
+  readToggle,
+  removeElement,
+} from '../office/xml.ts'
 
 const DELETIONS = ['w:del', 'w:moveFrom']
 const VISIBLE_CONTENT = ['w:t', 'm:t', 'w:sym', 'w:drawing', 'w:pict', 'w:object']

@@ -1,8 +1,8 @@
 /** Syllabuses and handouts often start each topic with a bold label in its paragraph: "**Grading:** The grade is…". */
 import type { WordBlock } from './paragraphs.ts'
 import { createText } from '#compiler/source'
+import { getSpanText, hasWords } from '../office/spans-to-markdown.ts'
 import { isWordParagraph } from './paragraphs.ts'
-import { getSpanText, hasWords } from './spans-to-markdown.ts'
 
 const MIN_TOPICS = 3
 /** In characters. A shorter text is a fact, such as a room number, and not a topic. */

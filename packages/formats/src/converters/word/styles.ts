@@ -1,5 +1,5 @@
 import type { Element } from '@xmldom/xmldom'
-import { findChild, findChildren, getAttribute, readValue } from './xml.ts'
+import { findChild, findChildren, getAttribute, readValue } from '../office/xml.ts'
 
 export interface Styles {
   /** A style followed by the styles it is based on. Without an ID, the default paragraph style. */

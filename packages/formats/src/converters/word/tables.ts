@@ -4,8 +4,8 @@ import type { WordContext } from './context.ts'
 import type { WordBlock } from './paragraphs.ts'
 import { createText, mergeTextNodes, toPlainText } from '#compiler/source'
 import { WHITE } from '../colours.ts'
+import { findChild, listContent, readToggle, readValue } from '../office/xml.ts'
 import { isEdgeStyled, readShading } from './backgrounds.ts'
-import { findChild, listContent, readToggle, readValue } from './xml.ts'
 
 /** Word's own limit. */
 const MAX_COLUMNS = 63

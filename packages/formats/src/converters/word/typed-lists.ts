@@ -1,11 +1,11 @@
 /** Recognizes lists whose numbers, letters or bullets were typed as text. */
+import type { Span } from '../office/spans-to-markdown.ts'
 import type { ListMarker } from './numbering.ts'
 import type { WordBlock, WordParagraph } from './paragraphs.ts'
-import type { Span } from './spans-to-markdown.ts'
 import { createText } from '#compiler/source'
+import { getSpanText } from '../office/spans-to-markdown.ts'
 import { isIndentedBelow, isUnmarked } from './indentation.ts'
 import { isWordParagraph } from './paragraphs.ts'
-import { getSpanText } from './spans-to-markdown.ts'
 
 /** A hyphen before a digit or a single letter may be a minus sign. */
 const RE_MARKER = /^\s*(?:([•·▪●]|-(?=\s+\p{L}{2}))|(\d{1,3}(?:\.\)?|\)\.?))|(\(?[a-z]\)|[a-z]\.))[ \t\xA0]+(?=\S)/iu

@@ -1,10 +1,10 @@
 /** Copies a template's masters, and the listed kinds of parts that they use. Nothing else of the file is read. */
 import type { Element, Node } from '@xmldom/xmldom'
+import type { OfficeArchive } from '../../converters/office/open-archive.ts'
 import type { PartType, PptxPackage, Relationship } from '../pptx-package.ts'
-import type { TemplateArchive } from './open-archive.ts'
 import { XMLSerializer } from '@xmldom/xmldom'
-import { readRelationships, readXmlPart } from '../../converters/word/read-docx-parts.ts'
-import { findChild, getChildren, getName, removeElement } from '../../converters/word/xml.ts'
+import { readRelationships, readXmlPart } from '../../converters/office/read-parts.ts'
+import { findChild, getChildren, getName, removeElement } from '../../converters/office/xml.ts'
 import { addMedia, createPackage, DRAWING_NAMESPACE, FIRST_MASTER_ID } from '../pptx-package.ts'
 
 /** Each kind of XML part: its root element, its new path, and the kinds of parts that it may bring along. */
@@ -35,7 +35,7 @@ export interface CopiedPart {
 }
 
 interface CopyContext {
-  source: TemplateArchive
+  source: OfficeArchive
   target: PptxPackage
   /** By their paths in the source. */
   copies: Map<string, CopiedPart & { kind: PartKind }>
@@ -136,7 +136,7 @@ function copyPart(sourcePath: string, kind: PartKind, context: CopyContext): Cop
 }
 
 export function copyMasters(
-  source: TemplateArchive,
+  source: OfficeArchive,
   paths: string[],
 ): { parts: PptxPackage; masters: (CopiedPart & { id: number })[]; incomplete: CopiedPart[] } {
   let nextId = FIRST_MASTER_ID

@@ -1,11 +1,11 @@
 /** Reads the bands, logos and other fixed shapes of a master or a layout. */
 import type { Element } from '@xmldom/xmldom'
+import type { SchemeColors } from '../../converters/office/read-colors.ts'
 import type { Box } from '../types.ts'
-import type { SchemeColors } from './read-colors.ts'
 import type { Artwork } from './types.ts'
-import { findChild, findDescendants, getChildren, getName } from '../../converters/word/xml.ts'
+import { readFillColor } from '../../converters/office/read-colors.ts'
+import { findChild, findDescendants, getChildren, getName } from '../../converters/office/xml.ts'
 import { EMU_PER_PIXEL } from '../xml/text-xml.ts'
-import { readFillColor } from './read-colors.ts'
 
 /** A larger group is a drawing, such as a logo. */
 const MAX_GROUP_SHAPES = 20

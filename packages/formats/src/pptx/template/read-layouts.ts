@@ -1,10 +1,11 @@
 /** Reads a template's layouts, with what their placeholders inherit from the master and the theme. */
 import type { Element } from '@xmldom/xmldom'
+import type { SchemeColors } from '../../converters/office/read-colors.ts'
 import type { Placeholder } from '../types.ts'
 import type { CopiedPart } from './copy-masters.ts'
-import type { SchemeColors } from './read-colors.ts'
 import type { LayoutPlaceholder, UserLayout, UserMaster } from './types.ts'
-import { findChild, findChildren, findDescendants, getAttribute, getChildren } from '../../converters/word/xml.ts'
+import { readFillColor, readSchemeColors } from '../../converters/office/read-colors.ts'
+import { findChild, findChildren, findDescendants, getAttribute, getChildren } from '../../converters/office/xml.ts'
 import { EMU_PER_PIXEL, EMU_PER_POINT } from '../xml/text-xml.ts'
 import {
   findFill,
@@ -15,7 +16,6 @@ import {
   readOpaqueColor,
   readShapeText,
 } from './read-artwork.ts'
-import { readFillColor, readSchemeColors } from './read-colors.ts'
 
 interface LayoutContext {
   master: Element

@@ -1,21 +1,25 @@
 /** Reads a user's .potx or .pptx file as a template. */
-import type { PartReader } from '../../converters/word/read-docx-parts.ts'
+import type { OfficeArchive } from '../../converters/office/open-archive.ts'
+import type { PartReader } from '../../converters/office/read-parts.ts'
 import type { SlideKind } from '../types.ts'
 import type { TitledLayout } from './choose-layouts.ts'
-import type { TemplateArchive } from './open-archive.ts'
 import type { LayoutPlaceholder, Template } from './types.ts'
 import { XMLSerializer } from '@xmldom/xmldom'
+import { openArchive } from '../../converters/office/open-archive.ts'
+import { readRelationships, readXmlPart } from '../../converters/office/read-parts.ts'
+import { findChild, getAttribute, getChildren } from '../../converters/office/xml.ts'
 import { SizeLimitError } from '../../converters/size-budget.ts'
-import { readRelationships, readXmlPart } from '../../converters/word/read-docx-parts.ts'
-import { findChild, getAttribute, getChildren } from '../../converters/word/xml.ts'
 import { PRESENTATION_NAMESPACE } from '../pptx-package.ts'
 import { EMU_PER_PIXEL } from '../xml/text-xml.ts'
 import { findBackdrop } from './avoid-artwork.ts'
 import { chooseLayouts } from './choose-layouts.ts'
 import { copyMasters } from './copy-masters.ts'
 import { fitSlides } from './fit-slides.ts'
-import { openArchive } from './open-archive.ts'
 import { readLayouts } from './read-layouts.ts'
+
+/** Of the file, and of the images that are copied from it. */
+export const MAX_TEMPLATE_BYTES = 200_000_000
+const ARCHIVE_OPTIONS = { maxXmlBytes: 20_000_000, maxImageBytes: MAX_TEMPLATE_BYTES, keepsParts: true }
 
 /** In EMU, as the format allows. */
 const SLIDE_SIZES = { min: 914_400, max: 51_206_400 }
@@ -66,7 +70,7 @@ function readLook(layout: TitledLayout, text: LayoutPlaceholder = layout.bodies[
   }
 }
 
-function readArchive(source: TemplateArchive): UserTemplate {
+function readArchive(source: OfficeArchive): UserTemplate {
   const path = readRelationships(source, '').entries.find(({ type }) => type === 'officeDocument')?.target
   const presentation = readXmlPart(source, path)
   if (presentation?.localName !== 'presentation')
@@ -124,7 +128,7 @@ export function readTemplate(bytes: Uint8Array): UserTemplate {
     throw new TemplateError(`the template is encrypted, or in the old .ppt format. ${RESAVE}, without a password`)
 
   try {
-    return readArchive(openArchive(bytes))
+    return readArchive(openArchive(bytes, ARCHIVE_OPTIONS))
   } catch (error) {
     if (error instanceof TemplateError) throw error
     if (error instanceof SizeLimitError)

@@ -1,15 +1,13 @@
 import type { Element } from '@xmldom/xmldom'
-import type { SizeBudget } from '../../converters/size-budget.ts'
-import type { PartReader } from '../../converters/word/read-docx-parts.ts'
-import type { MediaFormat } from '../pptx-package.ts'
-import { listZipEntries } from '../../converters/read-zip.ts'
-import { createSizeBudget } from '../../converters/size-budget.ts'
-import { readXmlPart } from '../../converters/word/read-docx-parts.ts'
-import { getChildren } from '../../converters/word/xml.ts'
+import type { MediaFormat } from '../../pptx/pptx-package.ts'
+import type { ZipEntry } from '../read-zip.ts'
+import type { SizeBudget } from '../size-budget.ts'
+import type { PartReader } from './read-parts.ts'
+import { listZipEntries } from '../read-zip.ts'
+import { createSizeBudget } from '../size-budget.ts'
+import { readXmlPart } from './read-parts.ts'
+import { getChildren } from './xml.ts'
 
-/** Of the file, and of the images that are copied from it. */
-export const MAX_TEMPLATE_BYTES = 200_000_000
-const MAX_XML_BYTES = 20_000_000
 /** Each matches the end of a content type or of a file name. */
 const IMAGE_FORMATS: [MediaFormat, RegExp][] = [
   ['png', /\bpng$/i],
@@ -22,9 +20,18 @@ const IMAGE_FORMATS: [MediaFormat, RegExp][] = [
   ['wmf', /\bwmf$/i],
 ]
 
-export interface TemplateArchive extends PartReader {
+export interface OfficeArchive extends PartReader {
   /** Returns undefined if the part is missing, or not an image in a format that every viewer shows. */
   getImage: (path: string) => { format: MediaFormat; bytes: Uint8Array } | undefined
+}
+
+interface ArchiveOptions {
+  /** The limits are on the unpacked size of all parts that are read. */
+  maxXmlBytes: number
+  maxImageBytes: number
+  maxXmlPartBytes?: number
+  /** Holds each part in memory once it is read. */
+  keepsParts: boolean
 }
 
 /** Names ignore case, and references to them are URLs. */
@@ -43,27 +50,33 @@ function findImageFormat(name: string): MediaFormat | undefined {
   return IMAGE_FORMATS.find(([, pattern]) => pattern.test(name))?.[0]
 }
 
-/** Unpacks a part only when it is needed, so the template's slides and videos never are. */
-export function openArchive(archive: Uint8Array): TemplateArchive {
+/** Unpacks a part only when it is needed, so videos never are. */
+export function openArchive(archive: Uint8Array, options: ArchiveOptions): OfficeArchive {
   const entries = new Map(listZipEntries(archive).map(entry => [normalize(entry.name), entry]))
-  const spendOnXml = createSizeBudget(MAX_XML_BYTES)
-  const spendOnImages = createSizeBudget(MAX_TEMPLATE_BYTES)
-  const unpacked = new Map<string, Uint8Array>()
+  const spendOnAllXml = createSizeBudget(options.maxXmlBytes)
+  const spendOnImages = createSizeBudget(options.maxImageBytes)
+  const unpacked = new Map<ZipEntry, Uint8Array | undefined>()
+
+  function spendOnXml(size: number): void {
+    createSizeBudget(options.maxXmlPartBytes ?? Infinity)(size)
+    spendOnAllXml(size)
+  }
 
   function unpack(path: string, spend: SizeBudget): Uint8Array | undefined {
     const entry = entries.get(normalize(path))
-    if (entry && !unpacked.has(entry.name)) {
-      spend(entry.size)
-      unpacked.set(entry.name, entry.read())
-    }
-    return entry && unpacked.get(entry.name)
+    if (!entry) return undefined
+    if (!unpacked.has(entry)) spend(entry.size)
+
+    const bytes = unpacked.get(entry) ?? entry.read()
+    unpacked.set(entry, options.keepsParts ? bytes : undefined)
+    return bytes
   }
 
   const get = (path: string) => unpack(path, spendOnXml)
   const types = readContentTypes({ get })
 
   /** PowerPoint stores a screen clipping as `image1.tmp`, so the content type comes before the extension. */
-  function getImage(path: string): ReturnType<TemplateArchive['getImage']> {
+  function getImage(path: string): ReturnType<OfficeArchive['getImage']> {
     const name = normalize(path)
     const type = types.get(`/${name}`) ?? types.get(name.slice(name.lastIndexOf('.') + 1))
     const format = findImageFormat(type ?? '') ?? findImageFormat(name)

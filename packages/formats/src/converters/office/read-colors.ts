@@ -1,6 +1,6 @@
 /** Resolves DrawingML colours to `RRGGBB`. */
 import type { Element } from '@xmldom/xmldom'
-import { findChild, findDescendants, getChildren, getName } from '../../converters/word/xml.ts'
+import { findChild, findDescendants, getChildren, getName } from './xml.ts'
 
 export type SchemeColors = Record<string, string>
 

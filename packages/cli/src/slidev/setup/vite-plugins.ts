@@ -33,6 +33,7 @@ import { createPatchPlugin } from '../patch-plugin.ts'
 import { createDeckMessagePlugin } from '../presenter-message-plugin.ts'
 import { createRecheckChangesPlugin } from '../recheck-changes.ts'
 import { createReconnectPlugin } from '../reconnect.ts'
+import { createRemoveUnusedCopiesPlugin } from '../remove-unused-copies.ts'
 import { createScanEditedDeckPlugin } from '../scan-edited-deck.ts'
 import { createSkipUnocssPlugin } from '../skip-unocss.ts'
 import { createSourceLinesPlugin } from '../source-lines.ts'
@@ -97,6 +98,7 @@ async function createPlugins(options: ResolvedSlidevOptions): Promise<PluginOpti
     createStripUnusedClientPlugin(options),
     createStripPrismStylesPlugin(),
     createStripLocalPathsPlugin(options),
+    createRemoveUnusedCopiesPlugin(options),
     createBrandingPlugin(options),
     createSubsetFontsPlugin(() => [
       ...options.data.slides.map(({ source }) => source.raw),

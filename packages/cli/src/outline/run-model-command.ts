@@ -1,6 +1,6 @@
 import type { ChildProcess } from 'node:child_process'
 import type { Attachment } from './attachments/create-attachments.ts'
-import { spawn, spawnSync } from 'node:child_process'
+import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -8,8 +8,8 @@ import { delimiter, join, resolve } from 'node:path'
 import process from 'node:process'
 import { setTimeout as delay } from 'node:timers/promises'
 import { stripVTControlCharacters } from 'node:util'
-import { rethrowUnlessSystemError } from '#base/errors'
 import { MAX_ARTICLE_BYTES } from '#compiler/inputs'
+import { killProcessTree } from '../kill-process-tree.ts'
 import { clearStatusLine } from '../log/log.ts'
 import { withTemporaryFolder } from '../safe-write/temporary-folder.ts'
 import { stopOnSignal } from '../signals.ts'
@@ -51,16 +51,6 @@ const RE_SPINNER_FRAME = /[\u2800-\u28FF\u25D0-\u25D3\u25F0-\u25F7\u2580-\u259F]
  */
 // eslint-disable-next-line no-control-regex
 const RE_WORD_WRAP = /(?<!^|\x1B\[[\d;]*[mG])\x1B\[K\n/m
-
-function killProcessTree({ pid }: ChildProcess, signal: NodeJS.Signals): void {
-  if (pid === undefined) return
-  try {
-    if (IS_WINDOWS) spawnSync('taskkill', ['/pid', String(pid), '/t', '/f'], { stdio: 'ignore' })
-    else process.kill(-pid, signal)
-  } catch (error) {
-    rethrowUnlessSystemError(error)
-  }
-}
 
 function createEnvironment(folder: string): NodeJS.ProcessEnv {
   // Otherwise Claude Code attaches the file that an `@path` in the article names.

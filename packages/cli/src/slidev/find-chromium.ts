@@ -85,7 +85,7 @@ export function forgetChromium(): void {
   writeCache(CACHE_KEY, '', false)
 }
 
-function getApplicationFolders(): string[] {
+export function getApplicationFolders(): string[] {
   const { env } = process
   if (process.platform === 'win32')
     return [env.LOCALAPPDATA, env.PROGRAMFILES, env['PROGRAMFILES(X86)']].filter(folder => folder !== undefined)

@@ -1,4 +1,4 @@
-/** Copies a template's masters, and the listed kinds of parts that they use. Nothing else of the file is read. */
+/** Copies a template's masters or a slide, and the listed kinds of parts that they use. Nothing else of the file is read. */
 import type { Element, Node } from '@xmldom/xmldom'
 import type { OfficeArchive } from '../../converters/office/open-archive.ts'
 import type { PartType, PptxPackage, Relationship } from '../pptx-package.ts'
@@ -7,13 +7,25 @@ import { readRelationships, readXmlPart } from '../../converters/office/read-par
 import { findChild, getChildren, getName, removeElement } from '../../converters/office/xml.ts'
 import { addMedia, createPackage, DRAWING_NAMESPACE, FIRST_MASTER_ID } from '../pptx-package.ts'
 
+const SMARTART_KINDS = ['diagramData', 'diagramDrawing', 'diagramLayout', 'diagramQuickStyle', 'diagramColors']
+/** A part uses these without naming their IDs. */
+const IMPLICIT_KINDS = ['slideLayout', 'slideMaster', 'theme', 'themeOverride']
 /** Each kind of XML part: its root element, its new path, and the kinds of parts that it may bring along. */
 const PART_KINDS = {
   slideMaster: { root: 'sldMaster', folder: 'slideMasters', uses: ['slideLayout', 'theme', 'image'] },
   slideLayout: { root: 'sldLayout', folder: 'slideLayouts', uses: ['slideMaster', 'themeOverride', 'image'] },
   theme: { root: 'a:theme', folder: 'theme', uses: ['image'] },
   themeOverride: { root: 'a:themeOverride', folder: 'theme', uses: ['image'] },
-}
+  tableStyles: { root: 'a:tblStyleLst', folder: 'tables', uses: [] },
+  slide: { root: 'sld', folder: 'slides', uses: ['slideLayout', 'themeOverride', 'image', 'chart', ...SMARTART_KINDS] },
+  chart: { root: 'chartSpace', folder: 'charts', uses: ['themeOverride', 'image', 'chartUserShapes'] },
+  chartUserShapes: { root: 'userShapes', folder: 'drawings', uses: ['image'] },
+  diagramData: { root: 'dataModel', folder: 'diagrams', uses: ['image'] },
+  diagramDrawing: { root: 'drawing', folder: 'diagrams', uses: ['image'] },
+  diagramLayout: { root: 'layoutDef', folder: 'diagrams', uses: [] },
+  diagramQuickStyle: { root: 'styleDef', folder: 'diagrams', uses: [] },
+  diagramColors: { root: 'colorsDef', folder: 'diagrams', uses: [] },
+} satisfies Record<string, { root: string; folder: string; uses: string[] }>
 /** A link may also run a macro or a program. */
 const REMOVED_ELEMENTS = ['a:hlinkClick', 'a:hlinkHover', 'a:hlinkMouseOver', 'custDataLst', 'controls']
 /** What goes with a part that isn't copied: the nearest of these around the reference. */
@@ -34,8 +46,10 @@ export interface CopiedPart {
   related: Map<string, CopiedPart & { kind: PartKind }>
 }
 
-interface CopyContext {
+export interface CopyContext {
   source: OfficeArchive
+  /** Changes a part before the parts that it uses are copied. */
+  prepare?: (root: Element) => void
   target: PptxPackage
   /** By their paths in the source. */
   copies: Map<string, CopiedPart & { kind: PartKind }>
@@ -105,24 +119,29 @@ function cleanPart(root: Element, relationships: Relationship[]): boolean {
   return broken.map(element => isAttached(element) && removeReference(element, root)).includes(true)
 }
 
-function copyPart(sourcePath: string, kind: PartKind, context: CopyContext): CopiedPart | undefined {
-  const { source, target, copies, createId } = context
-  const known = copies.get(sourcePath)
-  if (known) return known.kind === kind ? known : undefined
+function listUsedRelationships({ root, sourcePath }: CopiedPart, kind: PartKind, source: OfficeArchive) {
+  const elements = listElements(root)
+  const attributes = elements.flatMap(element => Array.from(element.attributes))
+  const ids = new Set(attributes.filter(attribute => getName(attribute).startsWith('r:')).map(({ value }) => value))
+  // The ID of SmartArt's drawing is in its data.
+  const hasSmartArt = elements.some(({ localName }) => localName === 'relIds')
+  const uses: string[] = PART_KINDS[kind].uses
 
-  const { root: rootName, folder, uses } = PART_KINDS[kind]
-  const root = readXmlPart(source, sourcePath)
-  if (!root || getName(root) !== rootName) return undefined
+  return readRelationships(source, sourcePath)
+    .entries.filter(({ type }) => uses.includes(type))
+    .filter(
+      ({ id, type }) => ids.has(id) || IMPLICIT_KINDS.includes(type) || (hasSmartArt && type === 'diagramDrawing'),
+    )
+}
 
-  // The file's own names could collide with those of our parts.
-  const path = `ppt/${folder}/${kind}${copies.size + 1}.xml`
-  const copy = { path, sourcePath, root, kind, related: new Map() }
-  copies.set(sourcePath, copy)
+/** Adds a tree to the target, with the parts that it uses through the relationships of `sourcePath`. */
+export function addCopy(copy: CopiedPart, kind: PartKind, context: CopyContext): void {
+  const { source, target, createId } = context
+  const { path, root } = copy
+  context.prepare?.(root)
 
   const relationships: Relationship[] = []
-  for (const { id, type, target: usedPath } of readRelationships(source, sourcePath).entries) {
-    if (!uses.includes(type)) continue
-
+  for (const { id, type, target: usedPath } of listUsedRelationships(copy, kind, source)) {
     const part = type === 'image' ? undefined : copyPart(usedPath, type as PartKind, context)
     const copiedPath = type === 'image' ? copyImage(usedPath, context) : part?.path
     if (part) copy.related.set(id, part)
@@ -132,19 +151,39 @@ function copyPart(sourcePath: string, kind: PartKind, context: CopyContext): Cop
   if (cleanPart(root, relationships)) context.incomplete.push(copy)
   for (const entry of getChildren(findChild(root, 'sldLayoutIdLst'))) entry.setAttribute('id', String(createId()))
   target.xml.set(path, { type: kind as PartType, xml: new XMLSerializer().serializeToString(root), relationships })
+}
+
+export function copyPart(sourcePath: string, kind: PartKind, context: CopyContext): CopiedPart | undefined {
+  const { source, copies } = context
+  const known = copies.get(sourcePath)
+  if (known) return known.kind === kind ? known : undefined
+
+  const { root: rootName, folder } = PART_KINDS[kind]
+  const root = readXmlPart(source, sourcePath)
+  if (!root || getName(root) !== rootName) return undefined
+
+  // The file's own names could collide with those of our parts.
+  const path = `ppt/${folder}/${kind}${copies.size + 1}.xml`
+  const copy = { path, sourcePath, root, kind, related: new Map() }
+  copies.set(sourcePath, copy)
+  addCopy(copy, kind, context)
   return copy
+}
+
+export function createCopyContext(source: OfficeArchive, prepare?: CopyContext['prepare']): CopyContext {
+  let nextId = FIRST_MASTER_ID
+  return { source, prepare, target: createPackage(), copies: new Map(), incomplete: [], createId: () => nextId++ }
 }
 
 export function copyMasters(
   source: OfficeArchive,
   paths: string[],
 ): { parts: PptxPackage; masters: (CopiedPart & { id: number })[]; incomplete: CopiedPart[] } {
-  let nextId = FIRST_MASTER_ID
-  const incomplete: CopiedPart[] = []
-  const context = { source, target: createPackage(), copies: new Map(), incomplete, createId: () => nextId++ }
+  const context = createCopyContext(source)
+  const { target: parts, incomplete } = context
   paths.forEach(path => copyPart(path, 'slideMaster', context))
 
   // A layout may lead to a master that the presentation doesn't list.
   const masters = [...context.copies.values()].filter(({ kind }) => kind === 'slideMaster')
-  return { parts: context.target, masters: masters.map(master => ({ ...master, id: context.createId() })), incomplete }
+  return { parts, masters: masters.map(master => ({ ...master, id: context.createId() })), incomplete }
 }

@@ -1,0 +1,86 @@
+/** Writes the slides that LibreOffice draws for a figure, and lists its labels. */
+import type { Element } from '@xmldom/xmldom'
+import type { Box } from '../../../pptx/types.ts'
+import type { SourceShape, SourceSlide } from '../types.ts'
+import type { Figure } from './types.ts'
+import { XMLSerializer } from '@xmldom/xmldom'
+import { inflateBox, intersectBoxes, uniteBoxes } from '../../../pptx/boxes.ts'
+import { NAMESPACES } from '../../../pptx/pptx-package.ts'
+import { readXmlPart } from '../../office/read-parts.ts'
+import { findChild, findDescendants, getAttribute, getChildren } from '../../office/xml.ts'
+import { getTarget } from '../read-presentation.ts'
+import { listLeaves, readFlag, readPlainText } from '../read-shapes.ts'
+import { isFilled } from './classify-shapes.ts'
+import { removeText } from './prepare-part.ts'
+
+/** As a share of the slide's width. */
+const OVERFLOW_MARGIN = 0.08
+const TREE_PROPERTIES = '<p:nvGrpSpPr><p:cNvPr id="1" name=""/><p:cNvGrpSpPr/><p:nvPr/></p:nvGrpSpPr><p:grpSpPr/>'
+
+const serialize = (element: Element | undefined): string =>
+  element ? new XMLSerializer().serializeToString(element) : ''
+
+function serializeWithoutText({ outerElement }: SourceShape): string {
+  const copy = outerElement.cloneNode(true) as Element
+  removeText(copy)
+  return serialize(copy)
+}
+
+function writeSlide({ root }: SourceSlide, shapes: string[]): string {
+  const background = serialize(findChild(root, 'cSld', 'bg'))
+  const content = `<p:cSld>${background}<p:spTree>${TREE_PROPERTIES}${shapes.join('')}</p:spTree></p:cSld>`
+  const showsMaster = readFlag(root, 'showMasterSp') ?? true
+  return `<p:sld ${NAMESPACES} showMasterSp="${Number(showsMaster)}">${content}${serialize(findChild(root, 'clrMapOvr'))}</p:sld>`
+}
+
+/** Reads SmartArt's stored drawing, because its data may hold more than the layout shows. */
+function readSmartArtLabels({ element }: SourceShape, slide: SourceSlide): string[] {
+  const readTarget = (id?: string | null) => readXmlPart(slide.presentation.archive, getTarget(slide, id ?? undefined))
+  const data = readTarget(getAttribute(findDescendants(element, ['relIds'])[0], 'r:dm')?.value)
+  const drawing = readTarget(data && findDescendants(data, ['dataModelExt'])[0]?.getAttribute('relId'))
+  return getChildren(findChild(drawing, 'spTree')).map(readPlainText)
+}
+
+function listLabels(members: SourceShape[], slide: SourceSlide): string[] {
+  const covers = listLeaves(slide.shapes).filter(isFilled)
+
+  function readLabels(shape: SourceShape): string[] {
+    if (shape.kind !== 'smartart') return shape.coveredBy.length > 0 ? [] : [shape.text]
+    const isCovered = covers.some(({ zIndex, box }) => zIndex > shape.zIndex && intersectBoxes(box, shape.box))
+    return isCovered ? [] : readSmartArtLabels(shape, slide)
+  }
+
+  return listLeaves(members)
+    .sort((a, b) => Math.round(a.box.y) - Math.round(b.box.y) || a.box.x - b.box.x)
+    .flatMap(readLabels)
+    .map(label => label.replaceAll(/\s+/g, ' ').trim())
+    .filter(Boolean)
+}
+
+export function createFigure(slide: SourceSlide, members: SourceShape[], box: Box): Figure {
+  const slideBox = slide.presentation.box
+  const bounds = uniteBoxes([box, ...listLeaves(members).map(({ textBox }) => textBox ?? box)])
+  const region = intersectBoxes(inflateBox(bounds, OVERFLOW_MARGIN * slideBox.width), slideBox) ?? slideBox
+
+  // Other shapes stay without their text, so that they still cover the figure or give it a background.
+  const memberSet = new Set(members)
+  const shapes = slide.shapes
+    .filter(shape => memberSet.has(shape) || (isFilled(shape) && intersectBoxes(shape.box, region)))
+    .map(shape => {
+      const isMember = memberSet.has(shape)
+      return { isMember, xml: isMember ? serialize(shape.outerElement) : serializeWithoutText(shape) }
+    })
+  const all = shapes.map(({ xml }) => xml)
+  const others = shapes.filter(({ isMember }) => !isMember).map(({ xml }) => xml)
+
+  return {
+    slideNumber: slide.number,
+    slidePath: slide.path,
+    ids: [...new Set([...members, ...listLeaves(members)])].map(({ id }) => id),
+    box,
+    region,
+    labels: listLabels(members, slide),
+    xml: writeSlide(slide, all),
+    backdropXml: writeSlide(slide, others),
+  }
+}

@@ -11,6 +11,7 @@ export const TEST_PARTS: Record<string, string[]> = {
     'packages/cli/test/course/course-privacy.',
     'packages/cli/test/deck/downloads.',
     'packages/cli/test/deck/merge-hiding.',
+    'packages/cli/test/import/hidden-',
     'packages/cli/test/reading-view/outline-reading.',
     'packages/cli/test/outline/',
     'packages/compiler/test/author-font.',

@@ -53,6 +53,7 @@ export type { ReadingPassage, ReadingView } from './src/output/reading-view/crea
 export { PICTURE_POSITION, QUESTION_POSITION } from './src/output/reading-view/create-reading-view.ts'
 export type { CodeDecorations } from './src/output/reading-view/render-html.ts'
 export { serializeDeck } from './src/output/slidev/serialize-deck.ts'
+export { splitArticle } from './src/output/split-article/split-article.ts'
 export { loadBibtexParser } from './src/parse/citations/bibliography.ts'
 export { decodeArticle, MAX_ARTICLE_BYTES } from './src/parse/decode-article.ts'
 export { parseDirective } from './src/parse/directives/parse-directive.ts'

@@ -7,6 +7,7 @@ export { isRemoteUrl, normalizeRemoteUrl } from './src/model/remote-url.ts'
 export { toSubscript, toSuperscript } from './src/model/superscripts-and-subscripts.ts'
 /** Small helpers that don't load the Markdown parser. */
 export { decodeForSearch, decodeText, ENCODING_PROBLEM, getEncoding } from './src/parse/decode-text.ts'
+export { applyEdits } from './src/text/apply-edits.ts'
 export { parseLanguageTag } from './src/text/prose/language-tag.ts'
 export { contextDependentOpenings } from './src/text/word-lists/sentences.ts'
 export { buildWordPattern } from './src/text/word-lists/word-pattern.ts'

@@ -1,4 +1,5 @@
 /** Unpacks a document and converts it to Markdown. Each converter loads on demand. */
+export { COVERED_COMMENT } from './src/converters/covered-content.ts'
 export type { ImportTarget } from './src/converters/import-target.ts'
 export { SizeLimitError } from './src/converters/size-budget.ts'
 export { MAX_UNPACKED_BYTES, unpack } from './src/converters/unpack.ts'

@@ -7,6 +7,7 @@ export {
   isImported,
   isOutline,
   isPandocDocument,
+  needsImport,
 } from './src/converters/accepted-files.ts'
 export { maskInertText } from './src/converters/mask-latex.ts'
 export type {

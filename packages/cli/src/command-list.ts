@@ -3,6 +3,8 @@ import { extname } from 'node:path'
 import { closestMatch } from 'leven'
 import { UserError } from '#base/errors'
 import extension from '#extension'
+import { RE_URL } from './define-subcommand.ts'
+import { formatImportAdvice, suggestImport } from './import/suggest-import.ts'
 import { withPhase } from './log/progress.ts'
 
 /** In the order of the help. To add a command, add a file to commands/ and an entry here, then run `npm run docs:cli`. */
@@ -58,6 +60,9 @@ export const COMMAND_ALIASES: ReadonlyMap<string, string> = new Map([['dev', 'pr
 
 /** An unknown command may be a typo or an article's path. */
 function suggestCommand(name: string): string {
+  const advice = RE_URL.test(name) ? formatImportAdvice(name) : suggestImport(name)
+  if (advice) return advice
+
   const closest = closestMatch(name, [...Object.keys(COMMANDS), ...COMMAND_ALIASES.keys(), 'help'], { maxDistance: 2 })
   if (extname(name)) return `To present this article, run: podium present ${name}`
   return closest ? `Did you mean "${closest}"?` : 'Run "podium --help" to list the commands'

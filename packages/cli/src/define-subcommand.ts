@@ -7,6 +7,7 @@ import { runCommand } from 'citty'
 import { closestMatch } from 'leven'
 import { UserError } from '#base/errors'
 import { quoteArgument } from './format-shell-command.ts'
+import { formatImportAdvice } from './import/suggest-import.ts'
 
 interface ArgOptions {
   /** The next argument is this option's value, even if it starts with a dash. */
@@ -24,7 +25,7 @@ const OPTION_ALIASES = new Map([
   ['--out-dir', '--output'],
 ])
 
-const RE_URL = /^[a-z][a-z\d+.-]+:\/\//i
+export const RE_URL = /^[a-z][a-z\d+.-]+:\/\//i
 /** The `valueHint` of each option that takes a path. Every positional argument is one too. */
 const PATH_HINTS = new Set(['article', 'file', 'folder', 'log', 'path'])
 
@@ -107,10 +108,7 @@ function validateArgs(argv: string[], { name, args, maxPositionals }: Command): 
 }
 
 function describeUrlFix(url: string, kind: string): string {
-  if (kind !== 'article' || !/^https?:/i.test(url)) return 'Use a path on this computer'
-
-  const command = `pandoc -f html -t gfm-raw_html -o article.md ${quoteArgument(url)}`
-  return `Save the page as Markdown and pass that file, for example with: ${command}`
+  return kind === 'article' && /^https?:/i.test(url) ? formatImportAdvice(url) : 'Use a path on this computer'
 }
 
 /** Rejects a URL in place of a path, which would otherwise be reported as missing, or created as a folder. */
@@ -122,7 +120,7 @@ function assertNoUrls(argv: string[], args: CommandArgs): void {
 
     const paths = type === 'positional' ? positionals : getOptionValues(argv, args, name)
     const url = paths.find(path => RE_URL.test(path))
-    if (url) throw new UserError(`${url}: Podium doesn't read URLs. ${describeUrlFix(url, valueHint || name)}`)
+    if (url) throw new UserError(`${url}: this command doesn't read URLs. ${describeUrlFix(url, valueHint || name)}`)
   }
 }
 

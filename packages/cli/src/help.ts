@@ -27,6 +27,7 @@ const MAIN_EXAMPLES: readonly Example[] = [
   ['podium init my-talk', 'Create a project'],
   ['podium present talk.md', 'Present an article with live reload'],
   ['podium export talk.md', 'Export it to talk.pdf'],
+  ['podium import lecture.pptx', 'Convert a deck to Markdown'],
   ['podium help build', 'Show the options of a command'],
 ]
 

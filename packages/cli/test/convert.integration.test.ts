@@ -78,10 +78,8 @@ it.each(['a.docx', 'a.ipynb', 'a.odt'])('refuses a damaged %s in one line', asyn
   await expect(compileFile(name, '{"cells": 1\n')).rejects.toThrow(/^the file can't be read .*$/)
 })
 
-it.each(['a.doc', 'a.pdf', 'a.pptx'])('names the formats to use instead of %s', async name => {
-  await expect(compileFile(name, 'Text')).rejects.toThrow(
-    /^\.\w+ files can't be imported: convert .* or Markdown first/,
-  )
+it.each(['a.doc', 'a.key', 'a.pdf', 'a.PPTX', 'a.html', 'a.htm'])('refuses %s, and names podium import', async name => {
+  await expect(compileFile(name, 'Text')).rejects.toThrow(/^this file is not an article\. .*podium import/)
 })
 
 it.each(['a.rst', 'a.tex', 'a.rtf'])('says in one line that %s needs pandoc', async name => {

@@ -35,8 +35,8 @@ describe('a URL', () => {
   })
 
   it('is rejected in place of a path', async () => {
-    await expect(execute([url])).rejects.toThrow(`${url}: Podium doesn't read URLs. Save the page as Markdown`)
-    await expect(execute(['a.md', url])).rejects.toThrow('Save the page as Markdown')
+    await expect(execute([url])).rejects.toThrow(`${url}: this command doesn't read URLs. Convert it`)
+    await expect(execute(['a.md', url])).rejects.toThrow('podium import')
     await expect(execute(['a.md', '-o', url])).rejects.toThrow('Use a path')
     await expect(execute(['file:///a.md'])).rejects.toThrow('Use a path')
   })

@@ -39,7 +39,7 @@ export function readProject(folder: string): Record<string, string> {
 }
 
 /** Progress lines appear only if a task is slow, which depends on the machine. */
-const RE_PROGRESS_LINE = /^(?:Building|Compiling|Loading|Packing|Rendering|Starting) [\w ]+\.\.\..*\n/gm
+const RE_PROGRESS_LINE = /^(?:Building|Compiling|Importing|Loading|Packing|Rendering|Starting) [\w ]+\.\.\..*\n/gm
 
 /** Runs a command line, whose arguments are separated by spaces. */
 export function runPodium(

@@ -3,7 +3,7 @@ import type { SaveTarget } from './article-state.ts'
 import type { InputFile } from './worker/types.ts'
 import { ArticleError, decodeText } from '#compiler/utils'
 import { formatImportWarning } from '#formats/documents'
-import { isArchive, isArticle, isOutline } from '#formats/files'
+import { isArchive, isArticle, isOutline, needsImport } from '#formats/files'
 import { article, isChanged, isOpen, recompile, saveTarget, setArticle, sourceArchive } from './article-state.ts'
 import { storeFiles } from './asset-store.ts'
 import { translate } from './i18n.ts'
@@ -88,7 +88,8 @@ async function loadFiles(input: InputFile[], target: SaveTarget | undefined): Pr
   // An open outline that lacks its article takes the next one as its source.
   const isAwaited = article.problem?.code === 'source-not-found' && found && !isOutline(found.path)
   const source = isAwaited ? undefined : found
-  if (files.length === 0 || (!source && !isOpen.value)) throw new Error(translate('unsupported-format'))
+  const hasAssets = files.some(({ path }) => !needsImport(path))
+  if (!source && !(isOpen.value && hasAssets)) throw new Error(translate('unsupported-format'))
   // Nothing is awaited from here on, so no edit can slip in after the confirmation.
   if (source) {
     const name = getFileName(source)

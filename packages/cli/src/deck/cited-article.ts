@@ -5,6 +5,7 @@ import { ArticleError, collectAssetRequests } from '#compiler'
 import { readCitedArticle, readOutline } from '#compiler/outline'
 import { isArticle, isImported } from '#formats/files'
 import { findComponent } from '../component-files.ts'
+import { suggestImport } from '../import/suggest-import.ts'
 import { loadBaseArticle } from './base-article.ts'
 import { createFontLookup } from './font-lookup.ts'
 import { createImageLookup } from './image-lookup.ts'
@@ -43,7 +44,8 @@ export async function resolveCitedArticle(
   const fail = (problem: string): never => {
     throw new ArticleError(outline.article, sourceLine, `source: ${source} ${problem}`, 'source-not-found')
   }
-  if (!isArticle(source) && !isImported(source)) fail('is not an article. Name a Markdown, Word or notebook file')
+  if (!isArticle(source) && !isImported(source))
+    fail(`is not an article. ${suggestImport(source) ?? 'Name a Markdown, Word or notebook file'}`)
   const path =
     findIncludedFile(outline.path, source) ??
     fail("not found in the outline's folder or project. Use the article's path, relative to the outline")

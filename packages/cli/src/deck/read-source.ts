@@ -4,6 +4,7 @@ import { decodeArticle } from '#compiler/inputs'
 import { ArticleError } from '#compiler/utils'
 import migrations from '#extension/migrations'
 import { isImported } from '#formats/files'
+import { suggestImport } from '../import/suggest-import.ts'
 
 export interface ArticleSource {
   /** The article as Markdown. */
@@ -13,8 +14,6 @@ export interface ArticleSource {
   /** The images inside an imported document, by name. */
   embedded?: Map<string, Uint8Array>
 }
-
-const RE_UNSUPPORTED_DOCUMENT = /\.(?:doc|pages|pdf|pptx?|odp)$/i
 
 export async function readBytes(path: string, file: string): Promise<Uint8Array> {
   try {
@@ -34,15 +33,11 @@ export async function readBytes(path: string, file: string): Promise<Uint8Array>
  * @param file its name in diagnostics
  */
 export async function readSource(path: string, file: string): Promise<ArticleSource> {
+  const advice = suggestImport(file)
+  if (advice) throw new ArticleError(file, 1, `this file is not an article. ${advice}`)
+
   const bytes = await readBytes(path, file)
   if (isImported(file)) return (await import('../import/import-document.ts')).importDocument(file, bytes, path)
-
-  const extension = RE_UNSUPPORTED_DOCUMENT.exec(file)?.[0]
-  if (extension) {
-    const fix = 'convert the file to Word (.docx) or Markdown first'
-    const hint = extension.toLowerCase() === '.pdf' ? '. Word and Google Docs can open a PDF and save it as .docx' : ''
-    throw new ArticleError(file, 1, `${extension} files can't be imported: ${fix}${hint}`)
-  }
 
   const source = decodeArticle(bytes, file)
   if (!source.includes(`{#${migrations.splitSlide?.id}}`)) return { source, sourceWarnings: [] }

@@ -8,6 +8,14 @@ import { isPandocDocument } from '#formats/files'
 import { cropImage } from './crop-image.ts'
 import { convertWithPandoc } from './pandoc.ts'
 
+interface ConvertedDocument {
+  /** The Markdown. */
+  article: Uint8Array
+  warnings: string[]
+  /** The images, by name. */
+  embedded: Map<string, Uint8Array>
+}
+
 async function convert(path: string, bytes: Uint8Array, location: string) {
   try {
     return isPandocDocument(path)
@@ -25,13 +33,13 @@ async function convert(path: string, bytes: Uint8Array, location: string) {
 }
 
 /**
- * Converts a document to Markdown and images, in memory.
+ * Converts a document to Markdown of any length and images, in memory.
  * @param file its name in diagnostics
  * @param bytes its content
  * @param path where it is, to find the files that it includes
  * @throws {ArticleError} if it can't be read
  */
-export async function importDocument(file: string, bytes: Uint8Array, path = file): Promise<ArticleSource> {
+export async function convertDocument(file: string, bytes: Uint8Array, path: string): Promise<ConvertedDocument> {
   const {
     files: [article, ...images],
     warnings,
@@ -39,8 +47,15 @@ export async function importDocument(file: string, bytes: Uint8Array, path = fil
   } = await convert(file, bytes, path)
   const notices = warnings.map(warning => formatImportWarning(warning, 'this file', getMessages('editor', 'en')))
   return {
-    source: decodeArticle(article?.bytes ?? new Uint8Array(), file),
-    sourceWarnings: [...notices, ...messages].map(message => `${file}: ${message}`),
+    article: article?.bytes ?? new Uint8Array(),
+    warnings: [...notices, ...messages],
     embedded: new Map(images.map(image => [basename(image.path), image.bytes])),
   }
+}
+
+/** Converts a document to one article. */
+export async function importDocument(file: string, bytes: Uint8Array, path = file): Promise<ArticleSource> {
+  const { article, warnings, embedded } = await convertDocument(file, bytes, path)
+  const sourceWarnings = warnings.map(message => `${file}: ${message}`)
+  return { source: decodeArticle(article, file), sourceWarnings, embedded }
 }

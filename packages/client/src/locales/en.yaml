@@ -1277,7 +1277,7 @@ editor:
     ## First
 
     Write what you would say, and it becomes slides.
-  unsupported-format: This page reads Markdown, plain text, Word documents (.docx) and Jupyter notebooks (.ipynb). Save your lesson in one of these formats, or copy and paste it here. Headings and lists are preserved.
+  unsupported-format: This page reads Markdown, plain text, Word documents (.docx) and Jupyter notebooks (.ipynb). Convert a PowerPoint deck, a PDF or a web page with the command “podium import”, or copy and paste its text here. Headings and lists are preserved.
   unreadable: '{name} can’t be read. Save it again in the application that created it, then drop it here.'
   too-large: '{name} unpacks to more than {limit} MB. Split it, or drop its text and images separately.'
   deck-length: '{slides} slides · {minutes} minutes'

@@ -1263,7 +1263,7 @@ editor:
     ## Pour commencer
 
     Écrivez ce que vous diriez. Votre texte devient des diapos.
-  unsupported-format: Cette page lit le Markdown, le texte brut, les documents Word (.docx) et les notebooks Jupyter (.ipynb). Enregistrez votre cours dans l’un de ces formats, ou copiez-collez-le ici. Les titres et les listes sont conservés.
+  unsupported-format: Cette page lit le Markdown, le texte brut, les documents Word (.docx) et les notebooks Jupyter (.ipynb). Convertissez une présentation PowerPoint, un PDF ou une page web avec la commande « podium import », ou copiez-collez son texte ici. Les titres et les listes sont conservés.
   unreadable: Impossible de lire {name}. Réenregistrez-le dans l’application qui l’a créé, puis déposez-le ici.
   too-large: '{name} dépasse {limit} Mo une fois décompressé. Scindez-le, ou déposez son texte et ses images séparément.'
   deck-length: '{slides} diapos · {minutes} minutes'

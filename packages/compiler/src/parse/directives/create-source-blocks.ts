@@ -3,8 +3,7 @@ import type { Article } from '../../model/article.ts'
 import type { Directive } from '../../model/directive.ts'
 import type { HtmlComment } from '../../model/html-comments.ts'
 import type { SourceBlock } from '../privacy/source-block.ts'
-import { isImageBlock } from '../../model/blocks.ts'
-import { parseHtmlComment, replaceHtmlComments } from '../../model/html-comments.ts'
+import { replaceHtmlComments } from '../../model/html-comments.ts'
 import { createText, getStartLine, setPosition } from '../../model/nodes.ts'
 import { KEY_SENTENCE } from '../../model/sentinel-characters.ts'
 import { rewriteTree } from '../../model/tree.ts'
@@ -16,8 +15,9 @@ import { resolveReferences } from '../resolve-references.ts'
 import { getSpan } from '../scanner/spans.ts'
 import { markAsAnswer, markScript } from '../speaker-notes/note-nodes.ts'
 import { parseDirective } from './parse-directive.ts'
+import { isSlideBreak, moveHeadingsToSlideStart } from './slide-breaks.ts'
 
-export type BodyTree = Pick<Article, 'text' | 'tree' | 'bodyLine' | 'report'>
+export type BodyTree = Pick<Article, 'text' | 'tree' | 'bodyLine' | 'report'> & Partial<Pick<Article, 'meta'>>
 
 /** The state while a body's blocks are read in order. */
 interface Extraction {
@@ -38,14 +38,16 @@ const INLINE_PARENTS = new Set<string | undefined>(['paragraph', 'heading', 'tab
 
 /** Takes the directives and speaker notes out of each top-level block. */
 export function createSourceBlocks(body: BodyTree): SourceBlock[] {
-  const blocks = moveHeadingsToSlideStart(body).flatMap(splitAtSkip)
+  const blocks = moveHeadingsToSlideStart(body.tree.children, body.text, body.meta?.tool !== undefined).flatMap(
+    splitAtSkip,
+  )
   const found: Extraction['found'] = { directives: [], slideDirectives: [], speakerNotes: [] }
   const state: Extraction = { body, found, isKeyNext: false, isIncludedInNote: false, noteDepth: 0 }
 
   return blocks.map((block, index): SourceBlock => {
     // A rule next to a heading doesn't start another slide.
     const isBetween = [blocks[index - 1], blocks[index + 1]].every(other => other && other.type !== 'heading')
-    if (isBetween && isSlideBreak(block, body))
+    if (isBetween && isSlideBreak(block, body.text))
       found.directives.push({ break: true, config: {}, line: getStartLine(block, body), offset: getSpan(block).start })
 
     state.isAccepted = isAcceptedInInclude(block)
@@ -154,34 +156,4 @@ function findNextContentLine(offset: number, body: BodyTree): number | undefined
   const index = children.findLastIndex(({ position }) => (position?.start.offset ?? Infinity) <= offset)
   const next = children[index]?.type === 'html' ? children.slice(index).find(({ type }) => type !== 'html') : undefined
   return next && next.type !== 'heading' ? getStartLine(next, body) : undefined
-}
-
-/** A speaker note or an ordinary comment, as opposed to a `slide:` or `answer:` directive. */
-function isNoteOrComment(block: RootContent): boolean {
-  const comment = block.type === 'html' ? parseHtmlComment(block.value.trim()) : undefined
-  return comment !== undefined && comment.kind !== 'slide' && comment.kind !== 'answer'
-}
-
-/**
- * Images and notes between a slide separator and a heading belong to that heading: `![bg](pond.png)` in Marp and
- * Deckset. A note is assigned to a slide by its line, so it takes the heading's position.
- */
-function moveHeadingsToSlideStart(article: BodyTree): RootContent[] {
-  const blocks = [...article.tree.children]
-  blocks.forEach((block, at) => {
-    if (!isSlideBreak(block, article)) return
-    const end = blocks.findIndex((next, i) => i > at && !isImageBlock(next) && !isNoteOrComment(next))
-    const heading = blocks[end]
-    if (end === at + 1 || heading?.type !== 'heading') return
-    const moved = blocks
-      .slice(at + 1, end)
-      .map(next => (isNoteOrComment(next) ? { ...next, position: heading.position } : next))
-    blocks.splice(at + 1, end - at, heading, ...moved)
-  })
-  return blocks
-}
-
-/** Whether a block is `---`, Slidev's slide separator. Other rules only separate paragraphs. */
-function isSlideBreak({ type, position }: RootContent, { text: markdown }: BodyTree): boolean {
-  return type === 'thematicBreak' && position !== undefined && markdown.startsWith('---', position.start.offset)
 }

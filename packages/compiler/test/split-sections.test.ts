@@ -203,10 +203,10 @@ describe('content omitted from slides', () => {
     expect(toPlainText(compileSlides('Water it.\n\n[Index](../) | [Next](../next)')[0]!.body)).toBe('Water it.')
   })
 
-  it('omits empty bullets, and missing-image labels beside other text', () => {
+  it('omits bare anchors, but not the label of a missing image', () => {
     const shown = compileSlides(`One thing.\n\n<a id="x"></a>\n\n![no](no.png)\n\nAnother thing.`)
     expect(shown.map(({ body }) => body.map(block => toPlainText(block)).join(' '))).toEqual([
-      'One thing. Another thing.',
+      'One thing. Missing image: no.png no Another thing.',
     ])
     expect(toPlainText(compileSlides('![Here it was](no.png)')[0]!.body)).toContain('Missing image: no.png')
   })

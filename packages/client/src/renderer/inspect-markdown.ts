@@ -34,9 +34,8 @@ const VOID_ELEMENTS = toSet('br img')
 const ATTRIBUTES = toSet(`alt aria-label colspan controls data-autoplay data-muted download height href loop muted
   playsinline poster preload rowspan src style v-pre width`)
 /** Those in Podium's style sheets. Any other may be a UnoCSS utility. */
-const CLASSES = toSet(
-  'audio cell-image code-title footnote later-column light-ink list-marker plain slide-footnotes slidev-code tick',
-)
+const CLASSES = toSet(`audio cell-image code-title footnote later-column light-ink list-marker missing-image plain
+  slide-footnotes slidev-code tick`)
 
 const RE_TOKEN_SUFFIX = /_(?:open|close)$/
 /** `ts {1|4-6}{lines:true,startLine:12} podium-diff` */

@@ -12,6 +12,7 @@ const { $frontmatter } = useSlideContext()
 <template>
   <SlideFrame
     layout="picture-text"
+    :data-picture-at="$frontmatter.pictureAt"
     :style="getPictureStyle($slots.picture?.())"
     v-bind="$frontmatter.titleSize ? { side: 'paper', main: 'tint' } : {}"
   >

@@ -1,4 +1,4 @@
-import type { RootContent } from 'mdast'
+import type { Html, RootContent } from 'mdast'
 import type { Slide } from '../../model/slide.ts'
 import type { FitContext } from './context.ts'
 import { isIllustrated } from '../../model/slide.ts'
@@ -32,6 +32,7 @@ export function applyLayouts(fitted: Slide[], { language, report }: FitContext):
     .map(growCode)
     .map(addFrameProps)
     .map(addCodeTitles)
+    .map(markPlaceholders)
     .map(addRightChoices)
     .map(slide => ({ ...slide, body: slide.body.map(restoreListItem), notes: slide.notes.map(restoreListItem) }))
   reportUnmetRequests(slides, context)
@@ -83,6 +84,20 @@ function addCodeTitles(slide: Slide): Slide {
     body: addTitles(slide.body),
     slots: slide.slots.map(slot => ({ ...slot, nodes: addTitles(slot.nodes) })),
   }
+}
+
+/** Lets the styles frame the placeholder of an image that shares its slide. The placeholder layout has its own frame. */
+function markPlaceholders(slide: Slide): Slide {
+  if (slide.layout === 'placeholder') return slide
+
+  function mark(block: RootContent): RootContent {
+    if (block.type !== 'paragraph' || !block.data?.missing) return block
+    const start: Html = { type: 'html', value: '<span class="missing-image">' }
+    return { ...block, children: [start, ...block.children, { type: 'html', value: '</span>' }] }
+  }
+
+  const slots = slide.slots.map(slot => ({ ...slot, nodes: slot.nodes.map(mark) }))
+  return { ...slide, body: slide.body.map(mark), slots }
 }
 
 function reportUnmetRequests(slides: Slide[], { language, report }: FitContext): void {

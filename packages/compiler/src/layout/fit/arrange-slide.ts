@@ -68,7 +68,7 @@ function arrangeInLayout(slide: Slide, layout: LayoutName, space: SlideSpace): S
 }
 
 function applyArrangement(slide: Slide, { sizes, body = slide.body, props }: Arrangement): Slide {
-  const { size, columns, formulaScale, sideWidth, ...kept } = slide.props
+  const { size, columns, formulaScale, sideWidth, pictureAt, ...kept } = slide.props
   const lengths = Object.entries(sizes).map(([name, px]): [string, Json] => [`${name}Size`, px])
   return { ...slide, body, props: { ...kept, ...Object.fromEntries(lengths), ...props } }
 }

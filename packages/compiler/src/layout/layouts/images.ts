@@ -9,7 +9,7 @@ import { isMediaFile } from '../../model/media.ts'
 import { createText, toPlainText } from '../../model/nodes.ts'
 import { getSlideBlocks } from '../../model/slide.ts'
 import { findNodes } from '../../model/tree.ts'
-import { body, columns } from '../../text/measure/geometry.ts'
+import { body, columns, gaps } from '../../text/measure/geometry.ts'
 import { measureBlocks } from '../../text/measure/heights.ts'
 import { getMaxImageWidth } from '../../text/measure/image-width.ts'
 import { splitCredits } from './credits.ts'
@@ -76,19 +76,26 @@ const PLATE = 26
 const SAME_SIZE = 0.89
 
 function getWidthIn(image: Image, { width, height }: SideColumn['image']): number {
-  return Math.min(width, height * getAspectRatio(image), getMaxImageWidth(image))
+  const maxWidth = image.data?.drawing ? (image.data.width ?? 0) : getMaxImageWidth(image)
+  return Math.min(width, height * getAspectRatio(image), maxWidth)
 }
 
 function getWidthBelow(image: Image, content: SlideContent, space: SlideSpace): number {
   return getWidthIn(image, { width: columns.full - PLATE, height: getFigureHeight(content, space) - PLATE })
 }
 
-/** A diagram is drawn for its room, and a video's size isn't known. */
-function findScalableImage({ figures }: SlideContent): Image | undefined {
+/** Finds the only figure among text and lists. A video's size isn't known. */
+function findSizedImage({ figures }: SlideContent): Image | undefined {
   const [block, ...others] = figures.filter(isImageBlock)
   const isAlone = others.length === 0 && figures.every(({ type }) => type === 'list' || type === 'paragraph')
   const image = isAlone ? block?.children[0] : undefined
-  return image?.data?.width !== undefined && !image.data.drawing && !isMediaFile(image.url) ? image : undefined
+  return image?.data?.width !== undefined && !isMediaFile(image.url) ? image : undefined
+}
+
+/** A diagram is drawn for its room. */
+function findScalableImage(content: SlideContent): Image | undefined {
+  const image = findSizedImage(content)
+  return image?.data?.drawing ? undefined : image
 }
 
 function listTextBlocks({ lead, figures, closing }: SlideContent): RootContent[] {
@@ -110,12 +117,37 @@ function arrangeInColumn(
   return undefined
 }
 
+/** Whether an image has more text than a caption can hold. */
+function hasBodyText(content: SlideContent): boolean {
+  const { lead, figures, closing } = content
+  return figures.length > 1 || measureCaption([...lead, ...closing]) > getCaptionHeight(3) + gaps.paragraph
+}
+
+/** The text and the image each at full width, if the image is then clearly larger than in half of the slide. */
+function arrangeInRows(content: SlideContent, space: SlideSpace): (Arrangement & { imageWidth: number }) | undefined {
+  const image = findSizedImage(content)
+  if (!image || image.data?.svgDrawing || space.isRequested || !hasBodyText(content)) return undefined
+
+  const blocks = listTextBlocks(content)
+  const imageOrder = content.figures.find(isImageBlock)?.data?.order ?? Infinity
+  const pictureAt = blocks.every(({ data }) => imageOrder < (data?.order ?? 0)) ? 'top' : 'bottom'
+
+  const options = TEXT_SIZES.map(([size]) => {
+    const height = space.height - measureBlocks(blocks, columns.full, body, size) - gaps.block - PLATE
+    const imageWidth = getWidthIn(image, { width: columns.full - PLATE, height })
+    return { sizes: {}, props: { size, pictureAt }, imageWidth }
+  }).filter(({ imageWidth }) => SAME_SIZE * imageWidth > getWidthIn(image, COLUMN.image))
+
+  // The largest text that doesn't cost the image its size.
+  return options.find(({ imageWidth }) => imageWidth >= SAME_SIZE * options.at(-1)!.imageWidth)
+}
+
 /** Applies only if no word has to break, and the image is clearly larger than in any other arrangement. */
 function arrangeInNarrowColumn(content: SlideContent, space: SlideSpace): Arrangement | undefined {
   const image = findScalableImage(content)
   if (!image || space.isVerbatim) return undefined
 
-  const below = content.figure ? getWidthBelow(image, content, space) : 0
+  const below = arrangeInRows(content, space)?.imageWidth ?? (content.figure ? getWidthBelow(image, content, space) : 0)
   const elsewhere = Math.max(below, getWidthIn(image, COLUMN.image))
   if (elsewhere >= SAME_SIZE * getWidthIn(image, NARROW_COLUMN.image)) return undefined
 
@@ -134,13 +166,14 @@ function isLargerBeside(content: SlideContent, space: SlideSpace): boolean {
   return getWidthIn(image, COLUMN.image) > getWidthBelow(image, content, space)
 }
 
-/** The title and text in a column beside the image. Otherwise the title stays at the top. */
+/** The title and text in a column beside the image, or above a wide one. Otherwise the title stays at the top. */
 export function arrangeImageBesideText(content: SlideContent, space: SlideSpace): Arrangement | undefined {
   const isImage = content.figure !== undefined && isImageBlock(content.figure)
   const isChosen = (isImage && (space.isRequested || isLargerBeside(content, space))) || hasTextBesideImage(content)
 
   return (
     arrangeInNarrowColumn(content, space) ??
+    arrangeInRows(content, space) ??
     (isChosen ? arrangeInColumn(listTextBlocks(content), space, COLUMN) : undefined)
   )
 }
@@ -152,7 +185,8 @@ export function isShrunkByText(content: SlideContent, space: SlideSpace): boolea
 
   const alone = getWidthIn(image, { width: columns.full - PLATE, height: space.height - getCaptionHeight(1) - PLATE })
   const isBeside = hasTextBesideImage(content) || isLargerBeside(content, space)
-  return (isBeside ? getWidthIn(image, COLUMN.image) : getWidthBelow(image, content, space)) < SAME_SIZE * alone
+  const width = isBeside ? getWidthIn(image, COLUMN.image) : getWidthBelow(image, content, space)
+  return (arrangeInRows(content, space)?.imageWidth ?? width) < SAME_SIZE * alone
 }
 
 /** An outline's credit is still among its text, but takes none of that room. */

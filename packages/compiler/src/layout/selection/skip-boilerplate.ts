@@ -2,7 +2,7 @@
 import type { RootContent } from 'mdast'
 import type { Section } from '../../model/section.ts'
 import type { SlideContext } from '../slides/create-slide.ts'
-import { findLinks, isImageBlock, isItalic, isLeadIn, isNavigation, isNotesOnly, isProse } from '../../model/blocks.ts'
+import { isImageBlock, isItalic, isLeadIn, isNavigation, isNotesOnly, isProse } from '../../model/blocks.ts'
 import { toPlainText, withData } from '../../model/nodes.ts'
 import { isParagraph } from '../../model/slide.ts'
 import { NAME, parseByline } from '../../text/prose/names.ts'
@@ -22,10 +22,9 @@ export function skipBlock(block: RootContent): RootContent {
   return withData(block, { skipped: true })
 }
 
-/** Moves bare anchors, navigation and the placeholders of missing files to the notes, unless there is nothing else. */
+/** Moves bare anchors, navigation and empty code blocks to the notes, unless there is nothing else. */
 export function skipEmptyBlocks(blocks: RootContent[]): RootContent[] {
   const isEmpty = (block: RootContent) =>
-    (block.data?.missing && findLinks(block).length === 0) ||
     isNavigation(block) ||
     (block.type === 'code' && block.value.trim() === '') ||
     (isParagraph(block) && toPlainText(block) === '' && !isImageBlock(block))

@@ -41,7 +41,7 @@ function buildSlidesInSteps(blocks: RootContent[], input: SectionInput): Slide[]
   const { context } = input
   const { article, language } = context
 
-  const slides = buildSlidesWithPauses(blocks, article.slideDirectives, step => buildMergedSlides(step, input))
+  const slides = buildSlidesWithPauses(blocks, context, step => buildMergedSlides(step, input))
   if (article.meta.density !== 'slides') return slides
 
   const isSplit = slides.length > 1 || slides.some(slide => !fitsOnOneSlide(slide, language))

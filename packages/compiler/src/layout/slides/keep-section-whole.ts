@@ -4,6 +4,7 @@ import type { Slide } from '../../model/slide.ts'
 import type { SlideContext } from './create-slide.ts'
 import { isImageBlock, isNotesOnly } from '../../model/blocks.ts'
 import { withData } from '../../model/nodes.ts'
+import { arrangeSlide } from '../fit/arrange-slide.ts'
 import { fitsBeside } from '../fit/fit-comparison.ts'
 import { fitsOnOneSlide } from '../fit/fit-slide.ts'
 import { keepInOneStack } from '../fit/fit-stacked-blocks.ts'
@@ -14,6 +15,15 @@ import { placeBlocks } from '../layouts/registry.ts'
 
 /** In px. The labels of a smaller plot can't be read. */
 const MIN_IMAGE_HEIGHT = 220
+
+/** Gives one image and its text the layout that is made for them, if that shows all the text. */
+function placeWithText(slide: Slide, blocks: RootContent[], language: string): Slide | undefined {
+  const isTextOnly = blocks.every(({ type }) => type === 'paragraph' || type === 'list')
+  if (!isTextOnly || blocks.filter(isImageBlock).length > 1) return undefined
+
+  const placed = placeBlocks(slide, blocks)
+  return arrangeSlide(placed, language) && placed
+}
 
 /** Puts the text before and after in a caption and a closing line, and the blocks between them beside the image. */
 function placeBesideImage(slide: Slide, blocks: RootContent[]): Slide | undefined {
@@ -67,6 +77,6 @@ export function keepSectionWhole(empty: Slide, blocks: RootContent[], context: S
 export function keepOnOneSlide(slide: Slide, blocks: RootContent[], language: string): Slide | undefined {
   if (!blocks.some(isImageBlock)) return keepInOneStack(slide, blocks)
 
-  const beside = placeBesideImage(slide, blocks)
+  const beside = placeWithText(slide, blocks, language) ?? placeBesideImage(slide, blocks)
   return beside && fitsOnOneSlide(beside, language) ? beside : undefined
 }

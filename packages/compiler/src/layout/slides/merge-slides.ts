@@ -6,7 +6,7 @@ import { getSlideBlocks, isIllustrated, listPassageIds } from '../../model/slide
 import { getLanguageDisplayName } from '../../text/code/resolve-language.ts'
 import { body, columns } from '../../text/measure/geometry.ts'
 import { measureBlocks } from '../../text/measure/heights.ts'
-import { getSlideSpace, shrinksImage } from '../fit/arrange-slide.ts'
+import { arrangeSlide, getSlideSpace, shrinksImage } from '../fit/arrange-slide.ts'
 import { fitsOnOneSlide } from '../fit/fit-slide.ts'
 import { tryFitStack } from '../fit/fit-stacked-blocks.ts'
 import { getAvailableHeight } from '../fit/fit-title.ts'
@@ -115,7 +115,7 @@ function mergeStepWithImage(a: Slide, b: Slide, language: string): Slide | undef
 function mergeTextWithImage(a: Slide, b: Slide, language: string): Slide | undefined {
   if (b.body.map(restoreListItem).some(resumesList)) return undefined
 
-  const merged = mergeBesideImage(a, b)
+  const merged = mergeBesideImage(a, b, language)
   return merged && !shrinksImage(merged, language) ? merged : undefined
 }
 
@@ -151,11 +151,11 @@ function mergeIntoStack(a: Slide, b: Slide): Slide | undefined {
 }
 
 /** Adds a slide's content to the previous slide, where it appears on a click. Returns undefined if it doesn't fit. */
-export function mergeAfterPause(a: Slide, b: Slide): Slide | undefined {
+export function mergeAfterPause(a: Slide, b: Slide, language: string): Slide | undefined {
   const [first, ...rest] = getSlideBlocks(b)
   if (!first || !isMergeable(b)) return undefined
   const step = [withData(first, { startsClick: true }), ...rest]
-  if (isImageSlide(a)) return mergeBesideImage(a, { ...b, body: step })
+  if (isImageSlide(a)) return mergeBesideImage(a, { ...b, body: step }, language)
   const merged = joinSlides(a, b, { layout: 'stack', body: [...getSlideBlocks(a), ...step], slots: [] })
   return isMergeable(a) && tryFitStack({ ...merged, isPart: true }, 'normal') ? merged : undefined
 }
@@ -198,8 +198,8 @@ export function rejoinLists(blocks: RootContent[]): RootContent[] {
   }, [])
 }
 
-/** Places the text before or after an image beside it. */
-function mergeBesideImage(a: Slide, b: Slide): Slide | undefined {
+/** Places the text before or after an image beside it. A panorama takes text only if both have the full width. */
+function mergeBesideImage(a: Slide, b: Slide, language: string): Slide | undefined {
   const [textSlide, imageSlide] = isImageSlide(a) ? [b, a] : [a, b]
   if (
     !isImageSlide(imageSlide) ||
@@ -211,13 +211,18 @@ function mergeBesideImage(a: Slide, b: Slide): Slide | undefined {
   ) {
     return undefined
   }
-  const [figure] = imageSlide.slots[0]?.nodes ?? []
-  if (figure && isImageBlock(figure) && isPanorama(figure)) return undefined
   const merged = joinSlides(a, b, {
     layout: 'picture-text',
     body: rejoinLists([...a.body, ...b.body]),
     slots: imageSlide.slots,
   })
+  const [figure] = imageSlide.slots[0]?.nodes ?? []
+  if (figure && isImageBlock(figure) && isPanorama(figure)) {
+    // A diagram keeps its stage.
+    const isDiagram = figure.children[0].data?.drawing !== undefined
+    return !isDiagram && arrangeSlide(merged, language)?.props.pictureAt ? merged : undefined
+  }
+
   const fits =
     getTextLength(merged.body) <= MAX_TEXT_LENGTH_BESIDE_IMAGE &&
     measureBlocks(merged.body, columns.text, body, 'normal') <= getAvailableHeight({ ...merged, isPart: true })

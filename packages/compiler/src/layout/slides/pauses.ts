@@ -1,7 +1,7 @@
 /** Divides a section into steps: after `slide: pause`, at a solution, and around hidden text. */
 import type { RootContent } from 'mdast'
-import type { PositionedDirective } from '../../model/directive.ts'
 import type { Slide } from '../../model/slide.ts'
+import type { SlideContext } from './create-slide.ts'
 import { isNotesOnly } from '../../model/blocks.ts'
 import { withData } from '../../model/nodes.ts'
 import { mergeAfterPause } from './merge-slides.ts'
@@ -40,10 +40,11 @@ function markBeforePause(blocks: RootContent[]): RootContent[] {
  */
 export function buildSlidesWithPauses(
   blocks: RootContent[],
-  directives: PositionedDirective[],
+  { article, language }: SlideContext,
   buildSlides: (blocks: RootContent[]) => Slide[],
 ): Slide[] {
-  const isTargeted = ({ source }: Slide) => directives.some(({ line }) => line >= source.first && line <= source.last)
+  const isTargeted = ({ source }: Slide) =>
+    article.slideDirectives.some(({ line }) => line >= source.first && line <= source.last)
   const slides: Slide[] = []
   const steps = splitIntoSteps(blocks)
   for (const [at, step] of steps.entries()) {
@@ -52,7 +53,7 @@ export function buildSlidesWithPauses(
     )
     if (!first) continue
     const last = slides.at(-1)
-    const merged = last && step.follows === 'pause' && !isTargeted(first) && mergeAfterPause(last, first)
+    const merged = last && step.follows === 'pause' && !isTargeted(first) && mergeAfterPause(last, first, language)
     if (merged) slides.pop()
     slides.push(merged || first, ...rest)
   }

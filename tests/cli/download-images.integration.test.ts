@@ -14,7 +14,7 @@ import { compileCourse } from '../../packages/cli/src/course/compile-course.ts'
 import { compileArticle } from '../../packages/cli/src/deck/compile.ts'
 import { watchInputs } from '../../packages/cli/src/deck/watch-inputs.ts'
 import { saveCopy } from '../../packages/cli/src/remote-images/copies.ts'
-import { fetchImage } from '../../packages/cli/src/remote-images/fetch-image.ts'
+import { fetchUrl } from '../../packages/cli/src/remote-images/fetch-url.ts'
 import { createSvg, serveImages } from '../../packages/cli/test/remote-images/image-server.ts'
 import { createProject, readProject } from '../../packages/cli/test/run-podium.ts'
 import { BLOCK_MARKERS, createArticle, fill } from '../../packages/compiler/test/private-content.ts'
@@ -307,7 +307,7 @@ describe('a request', () => {
     const { origin, listPaths } = await serveImages((response, path) =>
       response.writeHead(path === '/' ? 302 : 200, { location }).end(PNG),
     )
-    await fetchImage(origin)
+    await fetchUrl(origin)
     expect(listPaths()).toEqual(['/', '/caf%C3%A9'])
   })
 
@@ -322,7 +322,7 @@ describe('a request', () => {
     })
 
     const { port } = server.address() as AddressInfo
-    await expect(fetchImage(`https://127.0.0.1:${port}`)).rejects.toThrow('NODE_EXTRA_CA_CERTS')
+    await expect(fetchUrl(`https://127.0.0.1:${port}`)).rejects.toThrow('NODE_EXTRA_CA_CERTS')
   })
 
   it('neither sends nor shows credentials', async () => {
@@ -345,7 +345,7 @@ describe('a request', () => {
   ])('to %s is refused', async host => {
     const { origin, requests } = await serveImages()
     vi.stubEnv('PODIUM_ALLOW_PRIVATE_HOSTS', '')
-    await expect(fetchImage(`${host}:${new URL(origin).port}`)).rejects.toThrow('PODIUM_ALLOW_PRIVATE_HOSTS=1')
+    await expect(fetchUrl(`${host}:${new URL(origin).port}`)).rejects.toThrow('PODIUM_ALLOW_PRIVATE_HOSTS=1')
     expect(requests).toHaveLength(0)
   })
 
@@ -354,7 +354,7 @@ describe('a request', () => {
       vi.stubEnv('PODIUM_ALLOW_PRIVATE_HOSTS', '')
       response.writeHead(302, { location: '/private' }).end()
     })
-    await expect(fetchImage(origin)).rejects.toThrow('private address')
+    await expect(fetchUrl(origin)).rejects.toThrow('private address')
     expect(listPaths()).toEqual(['/'])
   })
 
@@ -363,7 +363,7 @@ describe('a request', () => {
     const { origin } = await serveImages(response => response.write(PNG, () => deadline.abort()))
     using timeout = vi.spyOn(AbortSignal, 'timeout').mockReturnValue(deadline.signal)
 
-    await expect(fetchImage(origin)).rejects.toThrow('30 seconds')
+    await expect(fetchUrl(origin)).rejects.toThrow('30 seconds')
     expect(timeout).toHaveBeenCalledExactlyOnceWith(30_000)
   })
 })

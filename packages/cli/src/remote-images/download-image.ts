@@ -6,7 +6,7 @@ import { getSvgSize } from '#compiler/utils'
 import { COPY_TYPES } from '#formats/downloads'
 import { stripImageMetadata } from '#formats/images'
 import { saveCopy } from './copies.ts'
-import { fetchImage } from './fetch-image.ts'
+import { fetchUrl } from './fetch-url.ts'
 import { createRetryQueue } from './retry-queue.ts'
 import { sanitizeSvg } from './sanitize-svg.ts'
 
@@ -16,7 +16,7 @@ const RIFF_HEADER_SIZE = 8
 /** The start of the URL of a file's page on GitHub or GitLab, which can have any host name. */
 const RE_BLOB_PAGE = /^(https?:\/\/(?:[^/?#]+\/){3,}?)blob\//i
 
-interface ImageFile {
+export interface ImageFile {
   type: string
   bytes: Uint8Array
 }
@@ -45,7 +45,7 @@ function detectBitmapType(bytes: Uint8Array): string | undefined {
 }
 
 /** Only the bytes decide what a response is, not its URL or its Content-Type. Returns undefined if it is no image. */
-function readImageFile(bytes: Buffer): ImageFile | undefined {
+export function readImageFile(bytes: Buffer): ImageFile | undefined {
   const type = detectBitmapType(bytes)
   if (type && isTruncated(bytes, type)) throw new UserError('the image is incomplete. Check the URL, and try again')
   if (type) return { type, bytes }
@@ -54,6 +54,17 @@ function readImageFile(bytes: Buffer): ImageFile | undefined {
   if (!svg) return undefined
   if (!getSvgSize(svg)) throw new UserError('the SVG has no size. Save it beside the article, and add a viewBox')
   return { type: 'svg', bytes: Buffer.from(svg) }
+}
+
+/** @throws UserError with the reason for a failure */
+export async function fetchImage(url: string, withRetries: RetryQueue): Promise<ImageFile> {
+  // Other sites have real images under /blob/, so the URL is first tried as it is.
+  for (const source of new Set([url, url.replace(RE_BLOB_PAGE, '$1raw/')])) {
+    const { bytes } = await withRetries(() => fetchUrl(source))
+    const image = readImageFile(bytes)
+    if (image) return image
+  }
+  throw new UserError("it is not a PNG, JPEG, GIF, SVG, WebP or AVIF image. Use the URL of the image's file")
 }
 
 /**
@@ -65,10 +76,6 @@ export async function downloadImage(
   url: string,
   withRetries: RetryQueue = createRetryQueue(),
 ): Promise<void> {
-  // Other sites have real images under /blob/, so the URL is first tried as it is.
-  for (const source of new Set([url, url.replace(RE_BLOB_PAGE, '$1raw/')])) {
-    const image = readImageFile(await withRetries(() => fetchImage(source)))
-    if (image) return saveCopy(article, url, image.type, image.bytes)
-  }
-  throw new UserError("it is not a PNG, JPEG, GIF, SVG, WebP or AVIF image. Use the URL of the image's file")
+  const { type, bytes } = await fetchImage(url, withRetries)
+  await saveCopy(article, url, type, bytes)
 }

@@ -1,14 +1,10 @@
 /** Converts a word processor's HTML to Markdown, keeping headings, lists, tables and emphasis. */
 import type { Element, Root as HtmlRoot } from 'hast'
-import type { State } from 'hast-util-to-mdast'
-import type { Nodes, PhrasingContent, Root } from 'mdast'
-import { raw } from 'hast-util-raw'
-import { toMdast } from 'hast-util-to-mdast'
 import { toMarkdown } from 'mdast-util-to-markdown'
 import remarkGfm from 'remark-gfm'
 import { unified } from 'unified'
-import { toPlainText } from '#compiler/source'
 import { markFootnotes } from './html-footnotes.ts'
+import { convertHtmlTree, parseHtmlFragment } from './html-to-mdast.ts'
 
 /** Google Docs wraps everything in a `<b>` with normal font weight. */
 const RE_NOT_BOLD = /<b\s[^>]*font-weight:\s*normal[^>]*>([\s\S]*)<\/b>/i
@@ -25,46 +21,11 @@ const EMPHASIS: [RegExp, string][] = [
   [/(\s+)<\/(strong|b|em|i)>/g, '</$2>$1'],
 ]
 const RE_ADJACENT_LISTS = /<\/(ul|ol)>\s*<\1>/g
-/** Without its tag, an exponent in one of these would merge with a base in the same format. */
-const FORMATTING = ['strong', 'emphasis', 'delete', 'inlineCode']
 
 function convertWordListItem(_: string, text: string): string {
   const bullet = RE_WORD_BULLET.exec(text)?.[1] ?? ''
   const list = /\d/.test(bullet.replaceAll(/<[^>]*>/g, '')) ? 'ol' : 'ul'
   return `<${list}><li>${text.replace(RE_WORD_BULLET, '')}</li></${list}>`
-}
-
-/**
- * Converts subscripts and superscripts to Unicode (H₂O, 10⁹). Text without a Unicode form, such as the "er" of "1er",
- * keeps its tag.
- */
-function convertScript(state: State, element: Element): PhrasingContent[] {
-  const children = state.all(element) as PhrasingContent[]
-  const { tagName } = element
-  const text = toPlainText({ type: tagName === 'sup' ? 'superscript' : 'subscript', children })
-  if (children.some(({ type }) => type !== 'text' && !FORMATTING.includes(type))) return children
-
-  const createHtmlNode = (value: string): PhrasingContent => ({ type: 'html', value })
-  const hasUnicodeForm = children.every(({ type }) => type === 'text') && !/^[\^_]/.test(text)
-  return hasUnicodeForm
-    ? [{ type: 'text', value: text }]
-    : [createHtmlNode(`<${tagName}>`), ...children, createHtmlNode(`</${tagName}>`)]
-}
-
-const getFootnoteLabel = ({ properties }: Element) => ({
-  identifier: String(properties.label),
-  label: String(properties.label),
-})
-
-const handlers = {
-  'sup': convertScript,
-  'sub': convertScript,
-  'note-sign': (_: State, sign: Element): Nodes => ({ type: 'footnoteReference', ...getFootnoteLabel(sign) }),
-  'note-text': (state: State, note: Element): Nodes => ({
-    type: 'footnoteDefinition',
-    ...getFootnoteLabel(note),
-    children: state.toFlow(state.all(note)) as never,
-  }),
 }
 
 /** How Word marks hidden text, tracked deletions and comments on the clipboard. */
@@ -86,9 +47,9 @@ export function htmlToMarkdown(html: string): string {
     .replace(RE_NOT_BOLD, '$1')
     .replaceAll(RE_WORD_ITEM, convertWordListItem)
     .replaceAll(RE_ADJACENT_LISTS, '')
-  const page = raw({ type: 'root', children: [{ type: 'raw', value }] } as never) as HtmlRoot
+  const page = parseHtmlFragment(value)
   removePrivateElements(page)
-  const tree = toMdast(markFootnotes(page), { handlers: handlers as never }) as Root
+  const tree = convertHtmlTree(markFootnotes(page))
   const gfm = unified().use(remarkGfm).freeze().data('toMarkdownExtensions')
   return toMarkdown(tree, { bullet: '-', extensions: gfm?.flat() as never })
 }

@@ -13,8 +13,9 @@ function toHtml(node: PhrasingContent): string {
   switch (node.type) {
     case 'text':
       return escapeCellText(node.value)
-    // A formula, in the delimiters that work next to any character.
     case 'html':
+      if (node.value.startsWith('<')) return node.value
+      // A formula, in the delimiters that work next to any character.
       return `\\\\(${node.value.replaceAll(/^\$\$?|(?<!\\)\$\$?$/g, '')}\\\\)`
     case 'inlineCode':
       return `<code>${escapeCellText(node.value)}</code>`

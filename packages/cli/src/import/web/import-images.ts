@@ -1,0 +1,167 @@
+import type { ImportTarget } from '#formats/documents'
+import type { ImageFile } from '../../remote-images/download-image.ts'
+import type { RetryQueue } from '../../remote-images/retry-queue.ts'
+import type { Page } from './load-page.ts'
+import { Buffer } from 'node:buffer'
+import { readFileSync, realpathSync, statSync } from 'node:fs'
+import { dirname } from 'node:path'
+import pLimit from 'p-limit'
+import { parseFragment, serialize } from 'parse5'
+import { rethrowUnlessSystemError, UserError } from '#base/errors'
+import { isWithin } from '#base/paths'
+import { isRemoteUrl } from '#compiler/utils'
+import { stripImageMetadata } from '#formats/images'
+import { MAX_IMAGE_BYTES } from '../../deck/image-lookup.ts'
+import { fetchImage, readImageFile } from '../../remote-images/download-image.ts'
+import { createRetryQueue } from '../../remote-images/retry-queue.ts'
+import { findLocalFile, toPublicUrl } from './resolve-urls.ts'
+
+/** The URLs of each image, best first. An `<img>` has its index in its `src`. */
+export type ImageSources = string[][]
+
+const CONCURRENCY = 6
+const MAX_ICON_SIZE = 32
+const PLACEHOLDER = 'https://image.invalid/'
+const LAZY_ATTRIBUTES = ['data-src', 'data-lazy-src', 'data-original']
+const RE_SRCSET_CANDIDATE = /([^\s,]\S*)(?:(?<=,)|\s+([\d.]+)[wx])?/g
+
+function parseSrcset(srcset: string | null | undefined): string[] {
+  return [...(srcset ?? '').matchAll(RE_SRCSET_CANDIDATE)]
+    .sort((a, b) => Number(b[2] ?? 1) - Number(a[2] ?? 1))
+    .map(([, url]) => url!.replace(/,$/, ''))
+}
+
+function listUrls(image: Element): string[] {
+  const source = image.closest('picture')?.querySelector('source:not([media])')
+  const lazy = [...parseSrcset(image.getAttribute('data-srcset')), ...LAZY_ATTRIBUTES.map(n => image.getAttribute(n))]
+  const eager = [...parseSrcset(image.getAttribute('srcset')), image.getAttribute('src')]
+  const urls = [...lazy, ...eager, ...parseSrcset(source?.getAttribute('srcset'))].filter(url =>
+    url?.trim(),
+  ) as string[]
+
+  // Beside another URL, embedded data is a blurred or empty stand-in.
+  const files = urls.filter(url => !url.startsWith('data:'))
+  return files.length > 0 ? files : urls
+}
+
+function isIcon(image: Element): boolean {
+  const viewBox = image.getAttribute('viewBox')?.split(/[\s,]+/) ?? []
+  const sizes = [image.getAttribute('width') ?? viewBox[2], image.getAttribute('height') ?? viewBox[3]]
+  const known = sizes.filter(size => size && !size.endsWith('%')).map(size => Number.parseFloat(size!))
+  const isSmall = known.length > 0 && known.every(size => size <= MAX_ICON_SIZE)
+  if (image.localName === 'img') return isSmall
+
+  const isDecoration = image.matches('a *, button *, [aria-hidden="true"], [class*="icon"]')
+  return !image.querySelector('text') && (isSmall || isDecoration)
+}
+
+function toDataUrl(svg: Element): string {
+  svg.setAttribute('xmlns', 'http://www.w3.org/2000/svg')
+  svg.setAttribute('xmlns:xlink', 'http://www.w3.org/1999/xlink')
+  svg.removeAttribute('aria-label')
+  // parse5 restores the letter case of SVG's names.
+  const xml = serialize(parseFragment(svg.outerHTML)).replaceAll('&nbsp;', '&#160;').replaceAll('<br>', '<br/>')
+  return `data:image/svg+xml;base64,${Buffer.from(xml).toString('base64')}`
+}
+
+/** Gives each image a placeholder URL, so that cleaning the page can't mistake it for a duplicate or a cover. */
+export function extractImages(document: Document): ImageSources {
+  // Only the stand-in for a lazy image is of use. A browser that runs scripts shows no `<noscript>`.
+  for (const noscript of document.body.querySelectorAll('noscript')) {
+    const image = noscript.querySelector('img')
+    const lazy = noscript.previousElementSibling
+    if (image && lazy?.localName === 'img') lazy.replaceWith(image)
+    noscript.remove()
+  }
+
+  const sources: ImageSources = []
+  for (const element of document.body.querySelectorAll('img, svg:not(svg *)')) {
+    const alt = element.getAttribute('alt') ?? element.getAttribute('aria-label') ?? ''
+    const urls = isIcon(element) ? [] : element.localName === 'svg' ? [toDataUrl(element)] : listUrls(element)
+
+    const image = document.createElement('img')
+    image.setAttribute('src', `${PLACEHOLDER}${sources.push(urls) - 1}.png`)
+    image.setAttribute('alt', alt)
+    // An emoji's image has the character as its alt text.
+    const emoji = /^\p{RGI_Emoji}$/v.test(alt) ? alt : ''
+    const whole = element.closest('picture') ?? element
+    whole.replaceWith(urls.length > 0 && !emoji ? image : emoji)
+  }
+  return sources
+}
+
+function readBytes(bytes: Buffer): ImageFile {
+  const image = readImageFile(bytes)
+  if (!image) throw new UserError('it is not a PNG, JPEG, GIF, SVG, WebP or AVIF image')
+  return image
+}
+
+function readLocalImage(urls: string[], page: string): ImageFile | undefined {
+  const folder = realpathSync(dirname(page))
+  const file = urls.map(url => findLocalFile(url, page)).find(path => path && isWithin(folder, path))
+  if (!file) return undefined
+
+  if (statSync(file).size > MAX_IMAGE_BYTES) throw new UserError(`it is larger than ${MAX_IMAGE_BYTES / 1e6} MB`)
+  return readBytes(readFileSync(file))
+}
+
+/** @param withRetries undefined if nothing may be requested */
+async function loadImage(urls: string[], page: Page, withRetries?: RetryQueue): Promise<ImageFile> {
+  // `fetch` decodes a data URL without a request.
+  if (urls[0]!.startsWith('data:')) {
+    const data = await fetch(urls[0]!).then(
+      response => response.arrayBuffer(),
+      () => new ArrayBuffer(),
+    )
+    return readBytes(Buffer.from(data))
+  }
+
+  const local = page.file && readLocalImage(urls, page.file)
+  if (local) return local
+
+  const url = urls.map(url => toPublicUrl(url, page) ?? '').find(isRemoteUrl)
+  if (!url) throw new UserError("it is missing, or outside the page's folder. Copy it there, and correct its path")
+  if (!withRetries) throw new UserError('it is remote. Import the page again with --download-images')
+  return fetchImage(url, withRetries)
+}
+
+/** Returns the name of the file, because the rest of its URL may be a local path. */
+function nameImage([url = '']: string[]): string {
+  return url.startsWith('data:') ? 'embedded in the page' : url.split(/[?#]/, 1)[0]!.split(/[\\/]/).at(-1)!.slice(0, 60)
+}
+
+/** Saves the article's images, and removes and lists those that can't be saved. */
+export async function importImages(
+  article: Element,
+  sources: ImageSources,
+  page: Page,
+  target: ImportTarget,
+  mayDownload: boolean,
+): Promise<void> {
+  const withRetries = mayDownload ? createRetryQueue() : undefined
+  const getUrls = (image: Element) => sources[Number.parseInt(image.getAttribute('src')!.slice(PLACEHOLDER.length))]
+  const groups = Map.groupBy(article.querySelectorAll('img[src]'), image => getUrls(image)?.join(' '))
+  let done = 0
+
+  async function saveImage(urls: string[]): Promise<string | undefined> {
+    try {
+      const { bytes, type } = await loadImage(urls, page, withRetries)
+      return target.saveImage(stripImageMetadata(bytes), type)
+    } catch (error) {
+      if (!(error instanceof UserError)) rethrowUnlessSystemError(error)
+      const reason = error instanceof UserError ? error.message : "it can't be read. Check its permissions"
+      target.reportOmission(`the image ${nameImage(urls)}, because ${reason}`)
+      return undefined
+    }
+  }
+
+  await pLimit(CONCURRENCY).map(groups.values(), async images => {
+    const urls = getUrls(images[0]!)
+    const url = urls && (await saveImage(urls))
+    for (const image of images) {
+      if (url) image.setAttribute('src', url)
+      else image.remove()
+    }
+    target.reportProgress(++done, groups.size)
+  })
+}

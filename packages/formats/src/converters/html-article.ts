@@ -1,0 +1,158 @@
+import type { Element, Nodes as HtmlNodes, Root as HtmlRoot, Text } from 'hast'
+import type { Handle, State } from 'hast-util-to-mdast'
+import type { Html, Nodes, Parents, PhrasingContent, RootContent } from 'mdast'
+import type { Formula } from './html-marks.ts'
+import { defaultHandlers } from 'hast-util-to-mdast'
+import { createText } from '#compiler/source'
+import { isLocalPath } from '#compiler/utils'
+import { RE_FORMULA_MARK, RE_MARK, UNKNOWN_MARK } from './html-marks.ts'
+import { convertTable, flattenBlocks } from './html-tables.ts'
+import { convertHtmlTree, parseHtmlFragment } from './html-to-mdast.ts'
+import { formatFrontmatter, serializeImported } from './serialize-markdown.ts'
+
+const RE_LANGUAGE = /(?:^|\s)(?:language|lang|highlight-source|sourceCode)[- ]([\w+#-]+)/
+const CONTAINERS = ['list', 'listItem', 'blockquote', 'footnoteDefinition']
+const HIDE_START: Html = { type: 'html', value: '<!-- slide: hide start -->' }
+const HIDE_END: Html = { type: 'html', value: '<!-- slide: hide end -->' }
+
+function visitElements(node: HtmlNodes, visit: (element: Element, parent: Element) => void): void {
+  for (const child of 'children' in node ? node.children : []) {
+    if (child.type === 'element') visit(child, node as Element)
+    visitElements(child, visit)
+  }
+}
+
+/** A footnote is a list item to which a superscript links. */
+function markListedFootnotes(root: HtmlRoot): void {
+  const items = new Map<unknown, Element>()
+  visitElements(root, element => element.tagName === 'li' && items.set(`#${element.properties.id}`, element))
+
+  const notes = new Map<Element, Element>()
+  visitElements(root, (link, parent) => {
+    const item = link.tagName === 'a' && items.get(link.properties.href)
+    const isRaised = parent.tagName === 'sup' || (link.children[0] as Element | undefined)?.tagName === 'sup'
+    if (!item || !isRaised) return
+
+    const note = notes.get(item) ?? { ...item, tagName: 'note-text', properties: { label: notes.size + 1 } }
+    notes.set(item, note)
+    Object.assign(link, { tagName: 'note-sign', properties: note.properties, children: [] })
+    Object.assign(item, { tagName: 'template', children: [] })
+  })
+  root.children = [...root.children, ...notes.values()]
+}
+
+/** TeX is written as it is, so it must have no comment, and nothing that could end it or start other markup. */
+function formatTex({ tex, isDisplay }: Formula, isInTable: boolean): string {
+  const safe = tex
+    .replace(/\\.|%.*/g, match => (match.startsWith('%') ? '' : match))
+    .replace(/(?<!\\)\$([^$]*)\$/g, String.raw`\($1\)`)
+    .replace(/(?<!\\)\$|`/g, '')
+    .replace(/<(?=\S)|\{(?=[{#/])|\}(?=\})/g, '$& ')
+    .replace(/\s+/g, ' ')
+    .trim()
+  if (isInTable) return `$${safe.replaceAll('\\|', '\\Vert ').replaceAll('|', '\\vert ').trim()}$`
+  return isDisplay ? `$$${safe}$$` : `$${safe}$`
+}
+
+function convertText({ inTable }: State, { value }: Text, formulas: Formula[]): PhrasingContent[] {
+  return value.split(RE_FORMULA_MARK).map((part, index) => {
+    const formula = index % 2 === 1 && formulas[Number(part)]
+    return formula ? { type: 'html', value: formatTex(formula, inTable) } : createText(part)
+  })
+}
+
+function convertLink(state: State, link: Element): RootContent[] {
+  const url = String(link.properties.href ?? '')
+  const children = state.all(link) as PhrasingContent[]
+  const text = children.map(child => (child.type === 'text' ? child.value : '')).join('')
+
+  // Links from a footnote back to the text, and from a heading to itself.
+  if (url.startsWith('#') && /^(?:[#¶§^]|↩\p{Variation_Selector}?)$/u.test(text.trim())) return []
+  const isImageOnly = !text.trim() && children.every(({ type }) => type === 'image' || type === 'text')
+  return !url || url.startsWith('#') || isImageOnly ? children : [{ type: 'link', url, children }]
+}
+
+function convertImage(_: State, { properties: { src, alt = '' } }: Element): RootContent {
+  const text = String(alt).replace(/\s+/g, ' ').trim()
+  const mark = text.includes(UNKNOWN_MARK) ? UNKNOWN_MARK : ''
+  // Word processors write an image's path as its alt text.
+  return { type: 'image', url: String(src), alt: isLocalPath(text.replace(mark, '')) ? mark : text }
+}
+
+function convertCode(state: State, pre: Element): RootContent {
+  const code = defaultHandlers.pre(state, pre)
+  if (state.inTable) return { type: 'inlineCode', value: code.value.replace(/\s+/g, ' ') }
+
+  const hints = [pre, ...pre.children].flatMap(node => (node.type === 'element' ? [node.properties] : []))
+  const classes = hints.flatMap(({ className, dataLang }) => (dataLang ? `lang-${dataLang}` : (className ?? [])))
+  return { ...code, lang: RE_LANGUAGE.exec(classes.join(' '))?.[1] }
+}
+
+/** An italic line below an image is its caption. */
+function convertCaption(state: State, caption: Element): RootContent[] {
+  const children = flattenBlocks(state.toFlow(state.all(caption)))
+  return children.length > 0 ? [{ type: 'paragraph', children: [{ type: 'emphasis', children }] }] : []
+}
+
+const HANDLERS = {
+  a: convertLink,
+  img: convertImage,
+  pre: convertCode,
+  table: convertTable,
+  figcaption: convertCaption,
+}
+
+/** Removes the marks from a block, and returns whether it had one for content that may be hidden. */
+function removeMarks(node: Nodes): boolean {
+  if ('children' in node) return (node.children as Nodes[]).map(removeMarks).includes(true)
+
+  const field = node.type === 'image' ? 'alt' : 'value'
+  const text = (node as { alt?: string; value?: string })[field] ?? ''
+  if (text) Object.assign(node, { [field]: text.replace(RE_MARK, '') })
+  return text.includes(UNKNOWN_MARK)
+}
+
+function isAllUnknown(node: Nodes): boolean {
+  return CONTAINERS.includes(node.type)
+    ? (node as Parents).children.every(isAllUnknown)
+    : JSON.stringify(node).includes(UNKNOWN_MARK)
+}
+
+/** Puts a hidden range around each run of blocks that the page may not show. */
+function hideUnknownBlocks(parent: Parents): void {
+  const children: Nodes[] = []
+
+  for (const node of parent.children) {
+    const canWrap = node.type !== 'listItem' && node.type !== 'footnoteDefinition'
+    if (CONTAINERS.includes(node.type) && !(canWrap && isAllUnknown(node))) {
+      hideUnknownBlocks(node as Parents)
+      children.push(node)
+    } else if (!removeMarks(node)) {
+      children.push(node)
+    } else {
+      if (children.at(-1) === HIDE_END) children.pop()
+      else children.push(HIDE_START)
+      children.push(node, HIDE_END)
+    }
+  }
+
+  Object.assign(parent, { children })
+  if (parent.type === 'listItem' && children.includes(HIDE_END)) parent.spread = true
+}
+
+/** @param html has the marks of `html-marks.ts`, and only URLs that may be published */
+export function convertWebArticle(
+  html: string,
+  formulas: Formula[],
+  frontmatter: Record<string, string | undefined>,
+): string {
+  const page = parseHtmlFragment(html)
+  markListedFootnotes(page)
+
+  const tree = convertHtmlTree(page, {
+    handlers: HANDLERS as Record<string, Handle>,
+    nodeHandlers: { text: (state, text) => convertText(state, text as Text, formulas), comment: () => undefined },
+  })
+  hideUnknownBlocks(tree)
+  return formatFrontmatter(frontmatter) + serializeImported(tree.children)
+}

@@ -1,4 +1,4 @@
-import type { PdfRow } from './parse-rows.ts'
+import type { TextLine } from './parse-rows.ts'
 
 /** A hyphen at the end of a line. */
 const RE_HYPHEN = /(?<=\p{L})[-\u00AD‐]$/u
@@ -8,7 +8,7 @@ const RE_AND = /^(?:and|or|to|und|oder|bis|et|ou|[yoe]|en|of)$/
 const normalizeWord = (word: string) => word.toLowerCase().replace(/^[^\p{L}\p{N}]+|[^\p{L}\p{N}]+$/gu, '')
 
 /** Collects the words that aren't split across lines. */
-function collectWholeWords(rows: PdfRow[]): Set<string> {
+function collectWholeWords(rows: TextLine[]): Set<string> {
   return new Set(
     rows.flatMap(({ text }, i) => {
       const isCut = i > 0 && RE_HYPHEN.test(rows[i - 1]!.text)
@@ -24,7 +24,7 @@ function collectWholeWords(rows: PdfRow[]): Set<string> {
  * Creates a function that decides whether a line-end hyphen stays: `enslave-` + `ment` drops it, `rice-` + `growing`
  * keeps it. The function returns the first half, or undefined if the line doesn't end inside a word.
  */
-export function createDehyphenator(rows: PdfRow[]): (row: PdfRow, next: PdfRow) => string | undefined {
+export function createDehyphenator(rows: TextLine[]): (row: TextLine, next: TextLine) => string | undefined {
   const cut = rows.filter(({ text }) => RE_HYPHEN.test(text))
   const known = cut.length > 0 ? collectWholeWords(rows) : new Set()
   // Text set without hyphenation has few lines that end in a hyphen.
@@ -32,9 +32,10 @@ export function createDehyphenator(rows: PdfRow[]): (row: PdfRow, next: PdfRow) 
   return (row, next) => {
     const half = row.text.split(' ').at(-1)!
     const [rest = ''] = next.text.split(' ')
-    if (!RE_HYPHEN.test(half) || RE_AND.test(rest)) return undefined
+    if (!RE_HYPHEN.test(half)) return undefined
     const [first, last] = [half.replace(RE_HYPHEN, ''), normalizeWord(rest)]
     const start = normalizeWord(first)
+    if (RE_AND.test(rest) && !known.has(start + last)) return undefined
     const isSingleWord =
       half.endsWith('\u00AD') ||
       known.has(start + last) ||

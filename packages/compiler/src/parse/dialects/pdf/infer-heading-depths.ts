@@ -10,7 +10,7 @@ const RE_NUMBERED = /^(?:(\d{1,2}(?:\.\d{1,2})*)\.?|[IVXL]+[.)])\s+["“«¿¡]?
 const RE_LABEL = /^\p{Lu}\p{L}+ (?:\d+|[IVXL]+)$/u
 const RE_LABELLED = /^\p{Lu}\p{L}+ \d+(?:$|\s?[:–—-]\s)/u
 /** Figure and table captions are not headings. */
-const RE_CAPTION = /^(?:fig|abb|bild|tab|рис|[図图圖表]|그림)\p{L}*\.?\s*\d/iu
+export const RE_CAPTION = /^(?:fig|abb|bild|tab|рис|[図图圖表]|그림)\p{L}*\.?\s*\d/iu
 
 /** Whether a block looks like a title: one short line that is not a sentence. */
 function isTitle(blocks: PdfBlock[], i: number): boolean {

@@ -2,10 +2,13 @@ import { replaceHtmlComments } from '../../../model/html-comments.ts'
 import { COMMENT_LINE, COMMENT_START } from '../../../model/sentinel-characters.ts'
 import { collapseWhitespace } from '../../../text/collapse-whitespace.ts'
 
-/** A non-blank line. */
-export interface PdfRow {
+export interface TextLine {
   /** The text without comments, with whitespace collapsed. */
   text: string
+}
+
+/** A non-blank line. */
+export interface PdfRow extends TextLine {
   /** Zero-based line index. */
   at: number
   /** What precedes it: another line, a blank line or comment, or a page break. */
@@ -38,9 +41,9 @@ export function parsePdfRows(text: string): PdfRow[] {
   })
 }
 
-export const endsSentence = ({ text }: PdfRow): boolean => /[.!?:;…。！？：；][\])"'”’»]*$/u.test(text)
+export const endsSentence = ({ text }: TextLine): boolean => /[.!?:;…。！？：；][\])"'”’»]*$/u.test(text)
 
-export const startsLowercase = ({ text }: PdfRow): boolean => /^\p{Ll}/u.test(text)
+export const startsLowercase = ({ text }: TextLine): boolean => /^\p{Ll}/u.test(text)
 
 /** Estimates the characters in a full line. Returns undefined if the text is not hard-wrapped. */
 export function estimateLineWidth(rows: PdfRow[]): number | undefined {

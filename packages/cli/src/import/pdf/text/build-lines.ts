@@ -1,0 +1,87 @@
+/** Groups a page's runs into lines. Content-stream order is kept, because it follows the columns. */
+import type { PdfPage, TextRun } from '../pages/types.ts'
+import type { Figure, Line, LineRun, TextPage } from './types.ts'
+import { findCommonest } from './typography.ts'
+
+/** In em. Justified text has narrower spaces. */
+const WIDE_GAP = 2
+const MIN_SPACE = 0.2
+const MAX_SCRIPT_SCALE = 0.9
+const MIN_SCRIPT_SHIFT = 0.08
+const RE_WORD = /[\p{L}\p{N}]/u
+
+export const getLines = ({ items }: TextPage): Line[] => items.filter(item => item.type === 'line')
+
+function continuesLine(runs: TextRun[], run: TextRun): boolean {
+  const last = runs.at(-1)!
+  const size = Math.max(last.size, run.size)
+  const isLevel = [runs[0]!, last].some(({ baseline }) => Math.abs(baseline - run.baseline) < size * 0.65)
+
+  // A subscript starts where the superscript above it does.
+  return isLevel && run.left > last.left - size * 0.3
+}
+
+export function createLine(runs: TextRun[], page: number): Line {
+  const size = findCommonest(runs.map(run => [run.size, run.text.length]))!
+  const mainRuns = runs.filter(run => run.size >= size * MAX_SCRIPT_SCALE)
+  const baseline = findCommonest(mainRuns.map(run => [run.baseline, run.text.length]))!
+  const getGapAfter = (index: number) => ((runs[index + 1]?.left ?? -Infinity) - runs[index]!.right) / size
+
+  const lineRuns = runs.map((run, index): LineRun => {
+    const isScript = run.size < size * MAX_SCRIPT_SCALE && Math.abs(run.baseline - baseline) > size * MIN_SCRIPT_SHIFT
+    const script = run.baseline < baseline ? 'sup' : 'sub'
+    const needsSpace = getGapAfter(index) > MIN_SPACE * 2 && !run.text.endsWith(' ')
+    return { ...run, text: needsSpace ? `${run.text} ` : run.text, script: isScript ? script : undefined }
+  })
+  const words = lineRuns.filter(run => !run.script && RE_WORD.test(run.text))
+  const text = lineRuns.map(run => run.text).join('')
+
+  return {
+    type: 'line',
+    runs: lineRuns,
+    text: text.replaceAll(/\s+/g, ' ').trim(),
+    page,
+    left: runs[0]!.left,
+    right: runs.at(-1)!.right,
+    baseline,
+    size,
+    isBold: words.length > 0 && words.every(run => run.font.isBold),
+    isCode: runs[0]!.font.isMonospace && words.every(run => run.font.isMonospace),
+    isUncertain: runs[0]!.isUncertain,
+    // The gap after the first run may follow a list marker or a heading's number.
+    hasGap: runs.some((run, index) => getGapAfter(index) > WIDE_GAP && (index > 0 || run.text.length > 8)),
+  }
+}
+
+/** Uncertain lines come last, so that they share neither a line nor a paragraph with visible text. */
+export function buildLines({ number, width, height, runs, figures }: PdfPage): TextPage {
+  const figuresByRun = Map.groupBy(figures, figure => figure.runIndex)
+  const visible: (TextRun[] | Figure)[] = []
+  const uncertain: TextRun[][] = []
+
+  for (let index = 0; index <= runs.length; index++) {
+    for (const figure of figuresByRun.get(index) ?? []) visible.push({ ...figure, type: 'figure' })
+
+    const run = runs[index]
+    if (!run?.text.trim() || run.isRotated) continue
+
+    const groups = run.isUncertain ? uncertain : visible
+    const last = groups.at(-1)
+    if (Array.isArray(last) && continuesLine(last, run)) last.push(run)
+    else groups.push([run])
+  }
+
+  const items = [...visible, ...uncertain].map(item => (Array.isArray(item) ? createLine(item, number) : item))
+  return { number, width, height, items }
+}
+
+/** Returns a line's runs without its first characters, such as a list marker. */
+export function dropCharacters(runs: LineRun[], count: number): LineRun[] {
+  let remaining = count
+
+  return runs.flatMap(run => {
+    const text = run.text.slice(remaining)
+    remaining = Math.max(0, remaining - run.text.length)
+    return text ? [{ ...run, text }] : []
+  })
+}

@@ -3,6 +3,7 @@ import type { Box } from '../../pptx/types.ts'
 import type { OfficeArchive } from '../office/open-archive.ts'
 import type { SchemeColors } from '../office/read-colors.ts'
 import type { Relationships } from '../office/read-parts.ts'
+import type { ImportOptions } from '../types.ts'
 
 export interface XmlPart {
   path: string
@@ -72,4 +73,21 @@ export interface SourceShape {
   coveredBy: SourceShape[]
   /** A group's members. */
   children: SourceShape[]
+}
+
+/** A small copy of an image, with four bytes per pixel. */
+export interface Thumbnail {
+  width: number
+  height: number
+  data: Uint8ClampedArray
+}
+
+/** What converting a slide needs from its caller. */
+export interface SlideServices {
+  /** Lists something that is left out, without quoting it. */
+  report: (description: string) => void
+  saveImage: (bytes: Uint8Array, extension: string) => string
+  cropImage: ImportOptions['cropImage']
+  /** Takes a part's path. Returns undefined if it can't be decoded. */
+  readThumbnail: (path: string) => Thumbnail | undefined
 }

@@ -1,0 +1,79 @@
+/** Writes the converted slides as one article. */
+import type { Paragraph, RootContent } from 'mdast'
+import type { ImportTarget } from '../import-target.ts'
+import type { SlideBlock } from './arrange-items.ts'
+import type { ConvertedSlide } from './convert-slide.ts'
+import type { Figure } from './figures/types.ts'
+import { createText, toPlainText } from '#compiler/source'
+import { groupAdjacent } from '../office/spans-to-markdown.ts'
+import { formatFrontmatter, serializeImported } from '../serialize-markdown.ts'
+import { createRaw } from './arrange-items.ts'
+
+const MAX_SUBTITLE_LENGTH = 250
+const MAX_IMAGES_IN_ROW = 4
+
+const isImage = (block: RootContent): block is Paragraph =>
+  block.type === 'paragraph' && block.children[0]?.type === 'image'
+
+export function listFigures(slides: ConvertedSlide[]): Figure[] {
+  return slides.flatMap(({ body }) => body.flatMap(block => (block.type === 'figure' ? block.figure : [])))
+}
+
+/** Images on one line share a slide. */
+function joinImages(blocks: RootContent[]): RootContent[] {
+  return groupAdjacent(blocks, isImage).flatMap(({ key, items }): RootContent[] => {
+    if (!key || items.length > MAX_IMAGES_IN_ROW) return items
+    const images = items.filter(isImage).flatMap(({ children }) => [createText(' '), ...children])
+    return [{ type: 'paragraph', children: images.slice(1) }]
+  })
+}
+
+function writeSection({ title, layout, isHidden, privateBlocks }: ConvertedSlide, body: RootContent[]): string {
+  const isDivider = layout === 'secHead' && body.length === 0
+  return serializeImported([
+    { type: 'heading', depth: 2, children: title },
+    ...(isHidden ? [createRaw('<!-- slide: hide -->')] : []),
+    ...(isDivider ? [createRaw('<!-- slide: layout section -->')] : []),
+    ...joinImages(body),
+    ...privateBlocks,
+  ])
+}
+
+/** Returns undefined if the slide has more than a cover can hold. */
+function readCover({ title, layout }: ConvertedSlide, body: RootContent[]) {
+  const images = body.filter(isImage)
+  const texts = body.filter(block => !isImage(block) && block.type !== 'html')
+  const lines = texts.flatMap(block =>
+    block.type === 'paragraph' ? groupAdjacent(block.children, ({ type }) => type === 'break') : [],
+  )
+  const subtitle = lines.flatMap(({ key, items }) => (key ? [] : toPlainText(items).trim() || [])).join(' · ')
+
+  const isPlain = texts.every(({ type }) => type === 'paragraph') && subtitle.length <= MAX_SUBTITLE_LENGTH
+  if (title.length === 0 || !isPlain || (layout !== 'title' && images.length > 0)) return undefined
+  return { subtitle, images }
+}
+
+export function writeMarkdown(
+  slides: ConvertedSlide[],
+  figures: Map<Figure, Paragraph[]>,
+  report: ImportTarget['reportOmission'],
+): string {
+  const resolve = (block: SlideBlock) => (block.type === 'figure' ? (figures.get(block.figure) ?? []) : [block])
+  const first = slides.find(({ isHidden }) => !isHidden)
+  const cover = first && readCover(first, first.body.flatMap(resolve))
+  const [image, ...otherImages] = cover?.images.map(({ children }) => children[0]) ?? []
+  if (first && otherImages.length > 0) report('further pictures on the cover', first.number)
+
+  const frontmatter = formatFrontmatter({
+    title: first && toPlainText(first.title),
+    subtitle: cover?.subtitle,
+    image: image?.type === 'image' ? image.url : undefined,
+    density: 'slides',
+  })
+  const coverNotes = first && cover ? serializeImported(first.privateBlocks) : ''
+  const sections = slides
+    .filter(slide => !cover || slide !== first)
+    .map(slide => writeSection(slide, slide.body.flatMap(resolve)))
+
+  return frontmatter + [coverNotes, ...sections].filter(Boolean).join('\n')
+}

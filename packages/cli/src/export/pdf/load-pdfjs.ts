@@ -8,6 +8,8 @@ type RenderOptions = Parameters<Pdfjs.PDFPageProxy['render']>[0]
 export interface DrawOptions extends Pick<RenderOptions, 'annotationMode' | 'operationsFilter'> {
   /** Pixels per point. */
   scale: number
+  /** In degrees, in place of the page's own. */
+  rotation?: number
   /** The part to draw, in points from the top left corner of the page as it is shown. */
   box?: { left: number; top: number; right: number; bottom: number }
 }
@@ -45,6 +47,8 @@ export async function withPdfDocument<T>(
   const task = getDocument({
     data: new Uint8Array(bytes),
     verbosity: 0,
+    // Import needs the names of fonts.
+    fontExtraProperties: true,
     cMapUrl: `${folder}/cmaps/`,
     iccUrl: `${folder}/iccs/`,
     standardFontDataUrl: `${folder}/standard_fonts/`,
@@ -63,18 +67,21 @@ export function canDrawPdf(): Promise<boolean> {
 }
 
 /** Draws a page on white. By default it leaves out annotations, which are often a reviewer's comments. */
-export async function drawPdfPage(page: Pdfjs.PDFPageProxy, { scale, box, ...options }: DrawOptions): Promise<Canvas> {
+export async function drawPdfPage(
+  page: Pdfjs.PDFPageProxy,
+  { scale, rotation, box, ...options }: DrawOptions,
+): Promise<Canvas> {
   const { createCanvas } = await import('@napi-rs/canvas')
   const { AnnotationMode } = await loadPdfjs()
 
-  const { width, height } = page.getViewport({ scale: 1 })
+  const { width, height } = page.getViewport({ scale: 1, rotation })
   const { left, top, right, bottom } = box ?? { left: 0, top: 0, right: width, bottom: height }
   const toPixels = (points: number): number => Math.max(1, Math.round(points * scale))
   const canvas = createCanvas(toPixels(right - left), toPixels(bottom - top))
 
   await page.render({
     canvas: canvas as unknown as HTMLCanvasElement,
-    viewport: page.getViewport({ scale, offsetX: -left * scale, offsetY: -top * scale }),
+    viewport: page.getViewport({ scale, rotation, offsetX: -left * scale, offsetY: -top * scale }),
     annotationMode: AnnotationMode.DISABLE,
     ...options,
   }).promise

@@ -1,0 +1,102 @@
+import type { PageView } from './draw-glyphs.ts'
+import type { Pixels } from './pixels.ts'
+import type { Glyph } from './place-glyphs.ts'
+import type { Box } from './types.ts'
+import { getArea, getHeight, getWidth, intersect, isMostlyIn } from './boxes.ts'
+import { drawGlyphs } from './draw-glyphs.ts'
+import { getContrast, readPixels, toPixelBox } from './pixels.ts'
+
+/** In px. It is about 2.5 pt on A4. */
+const MIN_SIZE = 4.4
+/** A pixel that changes by less counts as unchanged. */
+const MIN_CHANGE = 6
+/** Text needs this much contrast somewhere in each word. `#eee` on white has 17. */
+const MIN_CONTRAST = 24
+const MAX_LAYERS = 8
+/** In points. */
+const CELL_SIZE = 12
+const RE_LETTER = /[\p{L}\p{N}]/u
+
+function overlaps(a: Glyph, b: Glyph): boolean {
+  return getArea(intersect(a.ink, b.ink)) > 0.15 * Math.min(getArea(a.ink), getArea(b.ink))
+}
+
+/** Sorts glyphs into layers without overlaps, so that visible text can't vouch for hidden text in the same place. */
+function splitIntoLayers(glyphs: Glyph[], pageBox: Box): Glyph[][] {
+  const layers: Glyph[][] = []
+  const cells = new Map<number, { glyph: Glyph; layer: number }[]>()
+
+  for (const glyph of glyphs) {
+    const { left, top, right, bottom } = toPixelBox(intersect(glyph.ink, pageBox), 1 / CELL_SIZE)
+    const touched = []
+    for (let y = top; y < bottom; y++)
+      for (let x = left; x < right; x++) touched.push(cells.getOrInsert(y * 4096 + x, []))
+
+    const taken = new Set(
+      touched.flatMap(cell => cell.filter(other => overlaps(glyph, other.glyph)).map(other => other.layer)),
+    )
+    let layer = 0
+    while (taken.has(layer)) layer++
+    if (layer >= MAX_LAYERS) continue
+
+    layers[layer] ??= []
+    layers[layer]!.push(glyph)
+    for (const cell of touched) cell.push({ glyph, layer })
+  }
+  return layers
+}
+
+/** How much a glyph changes the page, or 0 if most of it changes nothing, like a letter that sticks out of a black box. */
+function measureContrast(glyph: Glyph, drawn: Pixels, background: Pixels): number {
+  const { width, height, scale } = drawn
+  const box = toPixelBox(glyph.ink, scale)
+  const { left, top, right, bottom } = intersect(box, { left: 0, top: 0, right: width, bottom: height })
+  const rows = new Set<number>()
+  const columns = new Set<number>()
+  let contrast = 0
+
+  for (let y = top; y < bottom; y++) {
+    for (let x = left; x < right; x++) {
+      const change = getContrast(drawn.colors[y * width + x]!, background.colors[y * width + x]!)
+      if (change < MIN_CHANGE) continue
+
+      rows.add(y)
+      columns.add(x)
+      contrast = Math.max(contrast, change)
+    }
+  }
+
+  // Punctuation has gaps, like a colon.
+  const minShare = RE_LETTER.test(glyph.text) ? 0.5 : 0.15
+  return rows.size >= minShare * getHeight(box) && columns.size >= minShare * getWidth(box) ? contrast : 0
+}
+
+/**
+ * Finds the glyphs that change the page when they are drawn. That one test covers boxes and pictures on top, clipping,
+ * transparency, the background's colour and hidden layers.
+ * @param background the page without text
+ */
+export async function findVisibleGlyphs(view: PageView, glyphs: Glyph[], background: Pixels): Promise<Set<Glyph>> {
+  const { scale, width, height } = background
+  const pageBox = { left: 0, top: 0, right: width / scale, bottom: height / scale }
+  const candidates = glyphs.filter(
+    glyph => !glyph.isUnpainted && glyph.size * scale >= MIN_SIZE && isMostlyIn(glyph.ink, pageBox),
+  )
+
+  const contrasts = new Map<number, number>()
+  for (const layer of splitIntoLayers(candidates, pageBox)) {
+    const indexes = new Set(layer.map(glyph => glyph.index))
+    const { canvas } = await drawGlyphs(view, { scale }, index => indexes.has(index))
+    const drawn = readPixels(canvas, scale)
+    for (const glyph of layer) contrasts.set(glyph.index, measureContrast(glyph, drawn, background))
+  }
+
+  // A thin glyph in pale text has less contrast than its neighbours.
+  function isVisible({ index }: Glyph): boolean {
+    const [before = 0, own = 0, after = 0] = [index - 1, index, index + 1].map(near => contrasts.get(near))
+    const neighbour = Math.max(before, after)
+    return own >= MIN_CONTRAST || (neighbour >= MIN_CONTRAST && own >= neighbour / 3)
+  }
+
+  return new Set(candidates.filter(isVisible))
+}

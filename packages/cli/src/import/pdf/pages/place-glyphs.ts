@@ -1,0 +1,137 @@
+import type { Path2D } from '@napi-rs/canvas'
+import type { PDFPageProxy } from 'pdfjs-dist'
+import type { ShownGlyph } from './draw-glyphs.ts'
+import type { Box, RunFont } from './types.ts'
+import { transformRect } from './boxes.ts'
+
+/** The part of pdf.js's `FontFaceObject` that is used here. It has no published type. */
+export interface PdfjsFont {
+  name?: string
+  fontMatrix?: number[]
+  bbox?: number[]
+  bold?: boolean
+  italic?: boolean
+  vertical?: boolean
+  isType3Font?: boolean
+  missingFile?: boolean
+  fallbackName: string
+  getPathGenerator: (objects: PDFPageProxy['commonObjs'], character: string) => Path2D
+}
+
+export interface TextState {
+  font?: PdfjsFont
+  fontSize: number
+  charSpacing: number
+  wordSpacing: number
+  horizontalScale: number
+  rise: number
+  renderingMode: number
+  /** How far the pen has moved since the start of the line. */
+  advance: number
+}
+
+export interface Glyph {
+  /** Its position among all glyphs of the page. */
+  index: number
+  text: string
+  x: number
+  y: number
+  /** The direction of writing in degrees, clockwise. */
+  angle: number
+  width: number
+  size: number
+  font: RunFont
+  /** The bounds of its outline, or an estimate. */
+  ink: Box
+  /** Its rendering mode paints nothing, as in a scan's recognized text. */
+  isUnpainted: boolean
+  /** The annotation whose appearance it belongs to. */
+  annotationId?: string
+}
+
+const INVISIBLE_MODE = 3
+const DEFAULT_UNIT = 0.001
+const RE_SUBSET_PREFIX = /^[A-Z]{6}\+/
+const RE_BOLD = /bold|black|heavy|demi|-medi(?:ital)?$|^(?:cm|sf|ec)\w{0,2}bx|^cmb\d/i
+const RE_ITALIC = /ital|oblique|slant|-\w*it$|^(?:cm|sf|ec)(?:bx)?(?:ti|sl|mi)/i
+const RE_MONOSPACE =
+  /mono(?!type)|courier|consol|menlo|monaco|typewriter|code(?!c)|nimbusmon|^(?:cm|sf|ec|tx)\w{0,2}tt/i
+
+const styles = new WeakMap<PdfjsFont, RunFont>()
+const outlines = new WeakMap<Path2D, number[]>()
+
+function describeFont(font: PdfjsFont): RunFont {
+  const name = (font.name ?? '').replace(RE_SUBSET_PREFIX, '')
+  return {
+    name,
+    isBold: Boolean(font.bold) || RE_BOLD.test(name),
+    isItalic: Boolean(font.italic) || RE_ITALIC.test(name),
+    isMonospace: font.fallbackName === 'monospace' || RE_MONOSPACE.test(name),
+  }
+}
+
+/** The height of an em at font size 1. A Type 3 font may have any unit, as TeX's bitmap fonts do. */
+function getEmHeight({ isType3Font, fontMatrix, bbox }: PdfjsFont, fontSize: number): number {
+  if (!isType3Font || !fontMatrix || !bbox) return 1
+
+  const height = Math.abs((bbox[3]! - bbox[1]!) * fontMatrix[3]!)
+  const isOrdinary = height < 2 && fontSize > 1 && height > 0.5
+  return isOrdinary ? 1 : height || 1
+}
+
+/** In ems, with y upward. */
+function getOutline(glyph: ShownGlyph, width: number, font: PdfjsFont, page: PDFPageProxy): number[] {
+  if (font.isType3Font || font.missingFile)
+    return /[\p{L}\p{N}]/u.test(glyph.unicode) ? [0, 0, width, 0.5] : [0, -0.2, width, 0.8]
+
+  const path = font.getPathGenerator(page.commonObjs, glyph.fontChar)
+  return outlines.getOrInsertComputed(path, () => path.computeTightBounds())
+}
+
+/**
+ * Positions the glyphs of one `showText`, and moves the pen.
+ * @param matrix from the start of the line to the page
+ */
+export function placeGlyphs(
+  shown: (ShownGlyph | number)[],
+  state: TextState,
+  matrix: number[],
+  page: PDFPageProxy,
+): Omit<Glyph, 'index'>[] {
+  const { font = { fallbackName: '', missingFile: true } as PdfjsFont, fontSize, horizontalScale, rise } = state
+  const [a = 1, b = 0, c = 0, d = 1, e = 0, f = 0] = matrix
+  const em = fontSize * getEmHeight(font, fontSize)
+  const stretch = Math.hypot(a, b) * horizontalScale
+  const size = Math.abs((em * (a * d - b * c)) / Math.hypot(a, b)) || 0
+  const angle = (Math.atan2(b * fontSize, a * fontSize) * 180) / Math.PI
+  // A Type 3 font may be drawn upside down, and turned back by the matrix.
+  const up = font.isType3Font && a * d - b * c > 0 ? -em : em
+
+  return shown.flatMap(glyph => {
+    if (typeof glyph === 'number') {
+      state.advance -= glyph * DEFAULT_UNIT * fontSize * horizontalScale
+      return []
+    }
+
+    const width = glyph.width * (font.fontMatrix?.[0] ?? DEFAULT_UNIT) * fontSize
+    const spacing = state.charSpacing + (glyph.isSpace ? state.wordSpacing : 0)
+    const penX = font.vertical ? -width / 2 : state.advance
+    const penY = font.vertical ? -state.advance - 0.88 * em : rise
+    const x = a * penX + c * penY + e
+    const y = b * penX + d * penY + f
+    state.advance += (width + spacing) * horizontalScale
+
+    const emToPage = [a * em * horizontalScale, b * em * horizontalScale, c * up, d * up, x, y]
+    return {
+      text: glyph.unicode,
+      x,
+      y,
+      angle,
+      width: Math.abs(width * stretch),
+      size,
+      font: styles.getOrInsertComputed(font, describeFont),
+      ink: transformRect(getOutline(glyph, width / em, font, page), emToPage),
+      isUnpainted: state.renderingMode === INVISIBLE_MODE,
+    }
+  })
+}

@@ -3,13 +3,13 @@ import { PNG } from './create-slides.ts'
 
 const SCHEMAS = 'http://schemas.openxmlformats.org'
 const RELATIONSHIPS = `${SCHEMAS}/officeDocument/2006/relationships`
-const NAMESPACES = `xmlns:a="${SCHEMAS}/drawingml/2006/main" xmlns:r="${RELATIONSHIPS}" xmlns:p="${SCHEMAS}/presentationml/2006/main"`
+export const NAMESPACES = `xmlns:a="${SCHEMAS}/drawingml/2006/main" xmlns:r="${RELATIONSHIPS}" xmlns:p="${SCHEMAS}/presentationml/2006/main"`
 const COLORS = { dk1: '102030', lt1: 'FAFAF0', dk2: '203040', lt2: 'E0E0D0', accent1: 'E08030', accent2: '30A0C0' }
 
 /** In EMU, on a slide of 9144000 × 6858000. */
 export const BODY_BOX = [500_000, 1_600_000, 8_000_000, 4_500_000] as const
 
-function renderRelationships(...entries: string[][]): string {
+export function renderRelationships(...entries: string[][]): string {
   const tags = entries.map(([id, type, target]) => {
     const mode = target!.includes(':') ? ' TargetMode="External"' : ''
     return `<Relationship Id="${id}" Type="${RELATIONSHIPS}/${type}" Target="${target}"${mode}/>`

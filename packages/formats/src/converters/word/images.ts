@@ -13,10 +13,10 @@ const EDGES = ['left', 'top', 'right', 'bottom'] as const
 const MAX_TILT_DEGREES = 30
 const DEFAULT_CORNER_RADIUS = 16_667
 const VML_RADII: Record<string, number | undefined> = { 'v:oval': 0.5, 'v:roundrect': 0.2 }
-const NO_CROP: Crop = { left: 0, top: 0, right: 0, bottom: 0 }
+export const NO_CROP: Crop = { left: 0, top: 0, right: 0, bottom: 0 }
 
 /** DrawingML counts in 100,000ths, VML in fractions or, with the suffix `f`, in 65,536ths. Both allow percentages. */
-function parseFraction(value: string, unit: number): number {
+export function parseFraction(value: string, unit: number): number {
   const divisor = { '%': 100, 'f': 65_536 }[value.slice(-1)] ?? unit
   // A negative crop adds a margin.
   return Math.max(0, Number.parseFloat(value) / divisor || 0)

@@ -1,6 +1,7 @@
 /** Copies a template's masters or a slide, and the listed kinds of parts that they use. Nothing else of the file is read. */
 import type { Element, Node } from '@xmldom/xmldom'
 import type { OfficeArchive } from '../../converters/office/open-archive.ts'
+import type { Relationships } from '../../converters/office/read-parts.ts'
 import type { PartType, PptxPackage, Relationship } from '../pptx-package.ts'
 import { XMLSerializer } from '@xmldom/xmldom'
 import { readRelationships, readXmlPart } from '../../converters/office/read-parts.ts'
@@ -37,6 +38,7 @@ const VISIBLE_ELEMENTS = /^(?:a:(?:blipFill|buBlip|videoFile)|pic|graphicFrame|c
 const RE_FILE_PATH = /[\\/:].*\.\w{3,4}$/
 
 type PartKind = keyof typeof PART_KINDS
+type SourceRelationship = Relationships['entries'][number]
 
 export interface CopiedPart {
   path: string
@@ -46,10 +48,10 @@ export interface CopiedPart {
   related: Map<string, CopiedPart & { kind: PartKind }>
 }
 
-export interface CopyContext {
+interface CopyContext {
   source: OfficeArchive
   /** Changes a part before the parts that it uses are copied. */
-  prepare?: (root: Element) => void
+  prepare?: (root: Element, relationships: SourceRelationship[]) => void
   target: PptxPackage
   /** By their paths in the source. */
   copies: Map<string, CopiedPart & { kind: PartKind }>
@@ -119,7 +121,7 @@ function cleanPart(root: Element, relationships: Relationship[]): boolean {
   return broken.map(element => isAttached(element) && removeReference(element, root)).includes(true)
 }
 
-function listUsedRelationships({ root, sourcePath }: CopiedPart, kind: PartKind, source: OfficeArchive) {
+function listUsedRelationships(root: Element, kind: PartKind, entries: SourceRelationship[]): SourceRelationship[] {
   const elements = listElements(root)
   const attributes = elements.flatMap(element => Array.from(element.attributes))
   const ids = new Set(attributes.filter(attribute => getName(attribute).startsWith('r:')).map(({ value }) => value))
@@ -127,8 +129,8 @@ function listUsedRelationships({ root, sourcePath }: CopiedPart, kind: PartKind,
   const hasSmartArt = elements.some(({ localName }) => localName === 'relIds')
   const uses: string[] = PART_KINDS[kind].uses
 
-  return readRelationships(source, sourcePath)
-    .entries.filter(({ type }) => uses.includes(type))
+  return entries
+    .filter(({ type }) => uses.includes(type))
     .filter(
       ({ id, type }) => ids.has(id) || IMPLICIT_KINDS.includes(type) || (hasSmartArt && type === 'diagramDrawing'),
     )
@@ -137,11 +139,12 @@ function listUsedRelationships({ root, sourcePath }: CopiedPart, kind: PartKind,
 /** Adds a tree to the target, with the parts that it uses through the relationships of `sourcePath`. */
 export function addCopy(copy: CopiedPart, kind: PartKind, context: CopyContext): void {
   const { source, target, createId } = context
-  const { path, root } = copy
-  context.prepare?.(root)
+  const { path, sourcePath, root } = copy
+  const { entries } = readRelationships(source, sourcePath)
+  context.prepare?.(root, entries)
 
   const relationships: Relationship[] = []
-  for (const { id, type, target: usedPath } of listUsedRelationships(copy, kind, source)) {
+  for (const { id, type, target: usedPath } of listUsedRelationships(root, kind, entries)) {
     const part = type === 'image' ? undefined : copyPart(usedPath, type as PartKind, context)
     const copiedPath = type === 'image' ? copyImage(usedPath, context) : part?.path
     if (part) copy.related.set(id, part)

@@ -12,6 +12,8 @@ import { listLeaves } from '../read-shapes.ts'
 export type Role = 'body' | 'label' | 'picture' | 'drawing'
 
 const MAX_LABEL_LENGTH = 100
+/** A box with more text is a note, which doesn't attract what is around it. */
+const MAX_NODE_LENGTH = 25
 /** Shares of the slide. */
 const TITLE_BAND_HEIGHT = 0.2
 const MIN_TITLE_WIDTH = 0.5
@@ -26,6 +28,13 @@ export function readGeometry({ element }: SourceShape): string {
 
 export function isPointer(shape: SourceShape): boolean {
   return shape.kind === 'connector' || (!shape.text && RE_POINTER.test(readGeometry(shape)))
+}
+
+/** A line without an arrowhead. */
+export function isRule(shape: SourceShape): boolean {
+  const ends = findDescendants(shape.element, ['a:headEnd', 'a:tailEnd'])
+  const isLine = shape.kind === 'connector' || readGeometry(shape) === 'line'
+  return isLine && ends.every(end => (end.getAttribute('type') ?? 'none') === 'none')
 }
 
 export function isRectangle(shape: SourceShape): boolean {
@@ -59,11 +68,12 @@ function isPlainPicture({ element }: SourceShape, slide: SourceSlide): boolean {
   return !hasOwnLook && !RE_PRINT_FORMAT.test(path)
 }
 
-function isBodyText({ kind, placeholder, text, box }: SourceShape, { presentation }: SourceSlide): boolean {
+function isBodyText({ element, kind, placeholder, text, box }: SourceShape, { presentation }: SourceSlide): boolean {
   if (!text) return false
   const isInTitleBand = box.y + box.height / 2 < TITLE_BAND_HEIGHT * presentation.box.height
   const isTitle = isInTitleBand && box.width > MIN_TITLE_WIDTH * presentation.box.width
-  return placeholder !== undefined || isTitle || (kind === 'text' && text.length > MAX_LABEL_LENGTH)
+  const isProse = text.length > MAX_LABEL_LENGTH || findDescendants(element, ['a:buChar', 'a:buAutoNum']).length > 0
+  return placeholder !== undefined || isTitle || (kind === 'text' && isProse)
 }
 
 /** A rectangle that is the background of the slide or of its text. */
@@ -81,6 +91,9 @@ export function classifyShape(shape: SourceShape, slide: SourceSlide): Role {
   switch (shape.kind) {
     case 'table':
       return 'body'
+    case 'object':
+      // Without a stored picture, there is nothing to draw.
+      return findDescendants(shape.outerElement, ['a:blip']).length > 0 ? 'drawing' : 'body'
     case 'picture':
     case 'media':
       return isPlainPicture(shape, slide) ? 'picture' : 'drawing'
@@ -89,7 +102,7 @@ export function classifyShape(shape: SourceShape, slide: SourceSlide): Role {
     case 'text':
     case 'shape':
       if (isBodyText(shape, slide) || isPanel(shape, slide)) return 'body'
-      if (shape.kind === 'shape') return 'drawing'
+      if (shape.kind === 'shape' && (shape.text.length <= MAX_NODE_LENGTH || hasImage(shape))) return 'drawing'
       return shape.text ? 'label' : 'body'
     default:
       return 'drawing'

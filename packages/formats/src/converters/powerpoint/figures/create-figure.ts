@@ -13,8 +13,8 @@ import { listLeaves, readFlag, readPlainText } from '../read-shapes.ts'
 import { isFilled } from './classify-shapes.ts'
 import { removeText } from './prepare-part.ts'
 
-/** As a share of the slide's width. */
-const OVERFLOW_MARGIN = 0.08
+/** As a share of the slide's height. Text that doesn't wrap may overflow by any width. */
+const OVERFLOW_MARGIN = 0.15
 const TREE_PROPERTIES = '<p:nvGrpSpPr><p:cNvPr id="1" name=""/><p:cNvGrpSpPr/><p:nvPr/></p:nvGrpSpPr><p:grpSpPr/>'
 
 const serialize = (element: Element | undefined): string =>
@@ -60,7 +60,8 @@ function listLabels(members: SourceShape[], slide: SourceSlide): string[] {
 export function createFigure(slide: SourceSlide, members: SourceShape[], box: Box): Figure {
   const slideBox = slide.presentation.box
   const bounds = uniteBoxes([box, ...listLeaves(members).map(({ textBox }) => textBox ?? box)])
-  const region = intersectBoxes(inflateBox(bounds, OVERFLOW_MARGIN * slideBox.width), slideBox) ?? slideBox
+  const region =
+    intersectBoxes(inflateBox(bounds, slideBox.width, OVERFLOW_MARGIN * slideBox.height), slideBox) ?? slideBox
 
   // Other shapes stay without their text, so that they still cover the figure or give it a background.
   const memberSet = new Set(members)

@@ -4,8 +4,9 @@ import type { SourceShape, SourceSlide } from '../types.ts'
 import type { Role } from './classify-shapes.ts'
 import type { Figure } from './types.ts'
 import { containsBox, getArea, inflateBox, intersectBoxes, uniteBoxes } from '../../../pptx/boxes.ts'
+import { findDescendants } from '../../office/xml.ts'
 import { listLeaves } from '../read-shapes.ts'
-import { classifyShape, hasImage, isFilled, isPointer, isRectangle, readGeometry } from './classify-shapes.ts'
+import { classifyShape, hasImage, isFilled, isPointer, isRectangle, isRule, readGeometry } from './classify-shapes.ts'
 import { createFigure } from './create-figure.ts'
 
 interface Cluster {
@@ -68,10 +69,13 @@ function isDiagram(leaves: SourceShape[], isAtText: (mark: SourceShape) => boole
 
   const isHighlight = (mark: SourceShape) => readGeometry(mark) === 'ellipse' && isAtText(mark)
   if (!marks.every(mark => isPointer(mark) || isRectangle(mark) || isHighlight(mark))) return true
-  if (marks.length === 0 || marks.some(isAtText)) return marks.length > 0 && boxCount > 1
+  if (marks.length === 0) return false
+  if (marks.some(isAtText) || (marks.length === 1 && marks.every(isRule))) return boxCount > 1
 
-  const isFrame = (mark: SourceShape) => isRectangle(mark) && labels.every(({ box }) => isNear(mark.box, box, 0))
-  return labels.length > 0 && !marks.every(isFrame)
+  if (marks.some(isPointer)) return labels.length > 0
+
+  // A rectangle is a frame for the text in it, unless its sides have names.
+  return labels.filter(({ box }) => !marks.some(mark => isNear(mark.box, box, -MIN_OVERLAP))).length > 1
 }
 
 /**
@@ -110,6 +114,8 @@ export function groupFigures(
       const members = [...shapes, ...enclosed]
       figures.push(createFigure(slide, members, box))
       members.forEach(shape => drawn.add(shape))
+      if (members.some(({ element }) => findDescendants(element, ['a:hlinkClick']).length > 0))
+        report('link in a diagram')
     }
 
     const marks = leaves.filter(leaf => isPointer(leaf) || (!isFigure && leaf.kind === 'shape' && !leaf.text))

@@ -12,6 +12,18 @@ const MIN_BACKGROUND_AREA = 0.3
 /** LibreOffice doesn't draw the fill of an empty placeholder. */
 const BLANK_PARAGRAPH = `<a:p ${NAMESPACES}><a:pPr><a:buNone/></a:pPr><a:r><a:rPr sz="100"/><a:t>\u00A0</a:t></a:r></a:p>`
 
+export const MISSING_IMAGE_ID = 'missingImage'
+const MISSING_PICTURE =
+  `<p:pic ${NAMESPACES}><p:nvPicPr><p:cNvPr id="0" name=""/><p:cNvPicPr/><p:nvPr/></p:nvPicPr>` +
+  `<p:blipFill><a:blip r:embed="${MISSING_IMAGE_ID}"/><a:stretch/></p:blipFill><p:spPr><a:xfrm/></p:spPr></p:pic>`
+
+function createMissingPicture(frame: Element): Element {
+  const picture = frame.ownerDocument.importNode(parseXml(MISSING_PICTURE), true)
+  const transform = findChild(picture, 'spPr', 'a:xfrm')!
+  getChildren(findChild(frame, 'xfrm')).forEach(child => transform.appendChild(child))
+  return picture
+}
+
 function replaceElement(element: Element, replacements: Element[]): void {
   replacements.forEach(replacement => element.parentNode?.insertBefore(replacement, element))
   removeElement(element)
@@ -44,7 +56,7 @@ function useStoredPictures(root: Element): void {
 
   for (const frame of findDescendants(root, ['graphicFrame'])) {
     const object = findChild(frame, 'a:graphic', 'a:graphicData', 'oleObj')
-    if (object) replaceElement(frame, findChildren(object, 'pic'))
+    if (object) replaceElement(frame, [findChild(object, 'pic') ?? createMissingPicture(frame)])
   }
 }
 

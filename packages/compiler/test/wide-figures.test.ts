@@ -40,6 +40,12 @@ describe.each(['talk', 'reading', 'slides'])('with density %s', density => {
     expect(listPositions(compileSlides(`${WIDE}\n\n${LIST}`, density))).toEqual(['top'])
   })
 
+  it('keeps a wide image between its caption and its list', () => {
+    expect(compileSlides(`Each term starts with a vote:\n\n${WIDE}\n\n${LIST}`, density)).toMatchObject([
+      { props: { pictureAt: 'top', caption: 1 } },
+    ])
+  })
+
   it.each(['900x900', '1600x900'])('keeps an image of %s beside its list', size => {
     expect(listPositions(compileSlides(`${LIST}\n\n![](${size}.png)`, density))).toEqual(['picture-text'])
   })
@@ -94,4 +100,15 @@ it('marks a missing image that shares its slide with a list', () => {
 
   expect(slides).toHaveLength(3)
   expect(text).toContain('<span class="missing-image">Missing image: lost')
+})
+
+it.each([
+  ['slides', ['bottom']],
+  ['talk', ['short-list', 'picture']],
+])('gives a wide diagram the full width with density %s', (density, positions) => {
+  const source = 'flowchart LR\n  a --> b'
+  const diagrams = new Map([[source, [{ name: 'votes', width: 800, height: 120, title: '' }]]])
+  const article = `---\ntitle: Raft\ndensity: ${density}\n---\n\n## Votes\n\n${LIST}\n\n~~~mermaid\n${source}\n~~~\n`
+
+  expect(listPositions(compile(article, { file: 'a.md', diagrams }).slides.slice(1, -1))).toEqual(positions)
 })

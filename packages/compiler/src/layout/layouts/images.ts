@@ -123,19 +123,29 @@ function hasBodyText(content: SlideContent): boolean {
   return figures.length > 1 || measureCaption([...lead, ...closing]) > getCaptionHeight(3) + gaps.paragraph
 }
 
+/** Text that follows an image stays below it, unless a list precedes the image too. */
+function divideRows(content: SlideContent): { caption: Paragraph[]; blocks: RootContent[]; pictureAt: string } {
+  const blocks = listTextBlocks(content)
+  const imageOrder = content.figures.find(isImageBlock)?.data?.order ?? Infinity
+  const before = blocks.filter(({ data }) => (data?.order ?? 0) < imageOrder)
+
+  return before.length < blocks.length && before.every(isText)
+    ? { caption: before, blocks: blocks.slice(before.length), pictureAt: 'top' }
+    : { caption: [], blocks, pictureAt: 'bottom' }
+}
+
 /** The text and the image each at full width, if the image is then clearly larger than in half of the slide. */
 function arrangeInRows(content: SlideContent, space: SlideSpace): (Arrangement & { imageWidth: number }) | undefined {
   const image = findSizedImage(content)
   if (!image || image.data?.svgDrawing || space.isRequested || !hasBodyText(content)) return undefined
 
-  const blocks = listTextBlocks(content)
-  const imageOrder = content.figures.find(isImageBlock)?.data?.order ?? Infinity
-  const pictureAt = blocks.every(({ data }) => imageOrder < (data?.order ?? 0)) ? 'top' : 'bottom'
+  const { caption, blocks, pictureAt } = divideRows(content)
+  const room = space.height - measureCaption(caption) - gaps.block - PLATE
 
   const options = TEXT_SIZES.map(([size]) => {
-    const height = space.height - measureBlocks(blocks, columns.full, body, size) - gaps.block - PLATE
+    const height = room - measureBlocks(blocks, columns.full, body, size)
     const imageWidth = getWidthIn(image, { width: columns.full - PLATE, height })
-    return { sizes: {}, props: { size, pictureAt }, imageWidth }
+    return { sizes: {}, props: { size, pictureAt, caption: caption.length }, imageWidth }
   }).filter(({ imageWidth }) => SAME_SIZE * imageWidth > getWidthIn(image, COLUMN.image))
 
   // The largest text that doesn't cost the image its size.

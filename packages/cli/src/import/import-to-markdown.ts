@@ -8,7 +8,7 @@ import { UserError } from '#base/errors'
 import { MAX_ARTICLE_BYTES } from '#compiler/inputs'
 import { ArticleError } from '#compiler/utils'
 import { RE_URL } from '../define-subcommand.ts'
-import { withProgress } from '../log/progress.ts'
+import { withProgress, yieldToProgress } from '../log/progress.ts'
 import { withTemporaryFolder } from '../safe-write/temporary-folder.ts'
 import { createImportTarget } from './create-import-target.ts'
 import { detectFormat } from './detect-format.ts'
@@ -20,6 +20,10 @@ export interface ImportCommandOptions {
   downloadImages: boolean
 }
 
+type SetStatus = (status: string) => void
+
+/** Their readers escape every marker that the document's own text has. */
+const ESCAPED_FORMATS = new Set<ImportFormat>(['pptx', 'pdf', 'html'])
 const RE_FRONTMATTER = /^---\n[\s\S]*?\n---\n/
 
 /** Returns undefined for a path. */
@@ -64,11 +68,20 @@ async function readMarkdown(
 }
 
 /** An article that can't be split is still written, since the author can only fix it there. */
-async function splitIfTooLong(markdown: string, file: string): Promise<string[]> {
+async function splitIfTooLong(markdown: string, format: ImportFormat, setStatus: SetStatus): Promise<string[]> {
   const { splitArticle } = await import('#compiler')
 
+  async function onProgress(share: number): Promise<void> {
+    setStatus(`splitting, ${Math.round(share * 100)}%`)
+    await yieldToProgress()
+  }
+
   try {
-    return splitArticle(markdown, file)
+    return await splitArticle(markdown, {
+      file: 'article.md',
+      hasOnlyDirectives: ESCAPED_FORMATS.has(format),
+      onProgress,
+    })
   } catch (error) {
     if (!(error instanceof ArticleError)) throw error
     return [markdown]
@@ -76,15 +89,7 @@ async function splitIfTooLong(markdown: string, file: string): Promise<string[]>
 }
 
 /** Returns the Markdown of each file, by path. */
-async function planArticles(
-  markdown: string,
-  output: ImportOutput,
-  target: ImportTarget,
-): Promise<Map<string, string>> {
-  if (markdown.replace(RE_FRONTMATTER, '').trim() === '')
-    throw new UserError('it has no visible text or images. Check that it is the right one')
-
-  const parts = await splitIfTooLong(markdown, output.file)
+function nameParts(parts: string[], output: ImportOutput, target: ImportTarget): Map<string, string> {
   const articles = new Map<string, string>()
   for (const [index, part] of parts.entries()) {
     const path = parts.length > 1 ? getPartPath(output, index + 1) : output.file
@@ -102,18 +107,23 @@ export async function importToMarkdown(source: string, options: ImportCommandOpt
   const output = planOutput(url ?? source, options.output)
   const unit = format === 'pptx' ? 'slide' : 'page'
 
+  async function convert(draftFolder: string, setStatus: SetStatus) {
+    const reportProgress = (done: number, total: number) => setStatus(`${done} of ${total}`)
+    const target = createImportTarget(draftFolder, basename(output.imageFolder), reportProgress)
+
+    const markdown = await nameErrors(source, () => readMarkdown(url?.href ?? source, format, target, options))
+    if (markdown.replace(RE_FRONTMATTER, '').trim() === '')
+      throw new UserError(`${source}: it has no visible text or images. Check that it is the right one`)
+
+    const parts = await splitIfTooLong(markdown, format, setStatus)
+    return { articles: nameParts(parts, output, target), omissions: target.omissions }
+  }
+
   // No folder is created until the import has succeeded.
   const [outermost = output.file] = listMissingFolders(output.file)
   await withTemporaryFolder(dirname(outermost), async draftFolder => {
-    const { articles, omissions } = await withProgress(`Importing the ${url ? 'page' : 'file'}`, setStatus => {
-      const target = createImportTarget(draftFolder, basename(output.imageFolder), (done, total) =>
-        setStatus(`${done} of ${total}`),
-      )
-      return nameErrors(source, async () => {
-        const markdown = await readMarkdown(url?.href ?? source, format, target, options)
-        return { articles: await planArticles(markdown, output, target), omissions: target.omissions }
-      })
-    })
+    const label = `Importing the ${url ? 'page' : 'file'}`
+    const { articles, omissions } = await withProgress(label, setStatus => convert(draftFolder, setStatus))
 
     // This also lets a pending Ctrl-C take effect before anything is written.
     const { length: imageCount } = await readdir(draftFolder)

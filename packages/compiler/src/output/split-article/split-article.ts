@@ -1,10 +1,8 @@
 import type { SplitArticle } from '../../parse/frontmatter/frontmatter.ts'
-import type { ArticleBlock, ArticleBlocks } from './read-blocks.ts'
+import type { ArticleBlock, ArticleBlocks, SplitOptions } from './read-blocks.ts'
 import { parseDocument } from 'yaml'
-import { toPlainText } from '../../model/nodes.ts'
 import { MAX_ARTICLE_BYTES } from '../../parse/decode-article.ts'
 import { splitFrontMatter } from '../../parse/frontmatter/frontmatter.ts'
-import { reportInlineLimits } from '../../parse/markdown/inline-limits.ts'
 import { countBytes, readBlocks } from './read-blocks.ts'
 
 /** A part leaves room for its title, and for the author's edits. */
@@ -19,12 +17,12 @@ const RE_YAML_HEADER = /^---\n([\s\S]*\n)---\n$/
 const RE_COVERED_COMMENT = /^\s*<!-- covered: .*\n+/
 
 /** How good the start of a block is for a new file. Lower is better, and Infinity forbids it. */
-function rankBoundary({ node, isPublic }: ArticleBlock, previous: ArticleBlock): number {
+function rankBoundary({ type, heading, isPublic }: ArticleBlock, previous: ArticleBlock): number {
   if (!isPublic) return Infinity
-  if (node.type === 'heading') return previous.text.includes('slide: public') ? Infinity : node.depth
+  if (heading) return previous.text.includes('slide: public') ? Infinity : heading.depth
 
   // A heading or a directive belongs to what follows it.
-  return CONTENT_TYPES.has(node.type) && CONTENT_TYPES.has(previous.node.type) ? PARAGRAPH_RANK : Infinity
+  return CONTENT_TYPES.has(type) && CONTENT_TYPES.has(previous.type) ? PARAGRAPH_RANK : Infinity
 }
 
 /** Adds the definitions that a block needs, directly or through others, and returns the size of the new ones. */
@@ -72,13 +70,13 @@ function formatBody(part: ArticleBlock[], article: ArticleBlocks): string {
     .trimEnd()}\n\n`
   const definitions = Array.from(needed, definition => definition.text).join('')
   // Below a hidden section or a note, they would be private too.
-  const mayEndInPrivate = !part.at(-1)!.isPublic || part.at(-1)!.node.type === 'html'
+  const mayEndInPrivate = !part.at(-1)!.isPublic || part.at(-1)!.type === 'html'
   return `${(mayEndInPrivate ? definitions + text : text + definitions).trimEnd()}\n`
 }
 
 function findTitle({ meta }: SplitArticle, { blocks }: ArticleBlocks): string | undefined {
-  const [first, second] = blocks.filter(({ node }) => node.type === 'heading' && node.depth === 1)
-  return meta.title ?? (first?.isPublic && !second ? toPlainText(first.node) : undefined)
+  const [first, second] = blocks.filter(({ heading }) => heading?.depth === 1)
+  return meta.title ?? (first?.isPublic && !second ? first.heading?.text : undefined)
 }
 
 /** Front matter in another syntax stays as it is. */
@@ -96,12 +94,13 @@ function setTitle(header: string, title: string): string {
  * footnotes and links that it refers to. A block or a stretch of private text stays whole, even if it is too large.
  * @throws {ArticleError} if it is too large and can't be parsed
  */
-export function splitArticle(source: string, file: string, maxBytes: number = MAX_ARTICLE_BYTES): string[] {
+export async function splitArticle(source: string, options: SplitOptions): Promise<string[]> {
+  const { file, maxBytes = MAX_ARTICLE_BYTES, hasOnlyDirectives = false, onProgress = () => {} } = options
   if (countBytes(source) <= maxBytes) return [source]
 
   const split = splitFrontMatter(source, file)
   const header = source.slice(0, source.length - split.body.length)
-  const article = reportInlineLimits(source, file, () => readBlocks(split, file))
+  const article = await readBlocks(split, { file, maxBytes, hasOnlyDirectives, onProgress })
   const capacity = MAX_FILL * maxBytes - countBytes(header)
 
   const bodies: string[] = []

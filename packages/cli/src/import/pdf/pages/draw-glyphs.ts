@@ -12,6 +12,7 @@ export interface ShownGlyph {
   fontChar: string
   width: number
   isSpace: boolean
+  operatorListId?: string
 }
 
 export interface PageView {

@@ -6,6 +6,12 @@ import { getArea, getHeight, getWidth, intersect, isMostlyIn } from './boxes.ts'
 import { drawGlyphs } from './draw-glyphs.ts'
 import { getContrast, readPixels, toPixelBox } from './pixels.ts'
 
+interface GlyphChange {
+  contrast: number
+  /** It isn't just a tip that sticks out of a black box. */
+  isWhole: boolean
+}
+
 /** In px. It is about 2.5 pt on A4. */
 const MIN_SIZE = 4.4
 /** A pixel that changes by less counts as unchanged. */
@@ -46,8 +52,7 @@ function splitIntoLayers(glyphs: Glyph[], pageBox: Box): Glyph[][] {
   return layers
 }
 
-/** How much a glyph changes the page, or 0 if most of it changes nothing, like a letter that sticks out of a black box. */
-function measureContrast(glyph: Glyph, drawn: Pixels, background: Pixels): number {
+function measureChange(glyph: Glyph, drawn: Pixels, background: Pixels): GlyphChange {
   const { width, height, scale } = drawn
   const box = toPixelBox(glyph.ink, scale)
   const { left, top, right, bottom } = intersect(box, { left: 0, top: 0, right: width, bottom: height })
@@ -67,8 +72,10 @@ function measureContrast(glyph: Glyph, drawn: Pixels, background: Pixels): numbe
   }
 
   // Punctuation has gaps, like a colon.
-  const minShare = RE_LETTER.test(glyph.text) ? 0.5 : 0.15
-  return rows.size >= minShare * getHeight(box) && columns.size >= minShare * getWidth(box) ? contrast : 0
+  const neededPerPoint = scale * (RE_LETTER.test(glyph.text) ? 0.55 : 0.15)
+  const isWhole =
+    rows.size >= neededPerPoint * getHeight(glyph.ink) && columns.size >= neededPerPoint * getWidth(glyph.ink)
+  return { contrast, isWhole }
 }
 
 /**
@@ -76,27 +83,35 @@ function measureContrast(glyph: Glyph, drawn: Pixels, background: Pixels): numbe
  * transparency, the background's colour and hidden layers.
  * @param background the page without text
  */
-export async function findVisibleGlyphs(view: PageView, glyphs: Glyph[], background: Pixels): Promise<Set<Glyph>> {
+export async function findVisibleGlyphs(
+  view: PageView,
+  glyphs: Glyph[],
+  background: Pixels,
+): Promise<{ legible: Set<Glyph>; painted: Set<Glyph> }> {
   const { scale, width, height } = background
   const pageBox = { left: 0, top: 0, right: width / scale, bottom: height / scale }
   const candidates = glyphs.filter(
     glyph => !glyph.isUnpainted && glyph.size * scale >= MIN_SIZE && isMostlyIn(glyph.ink, pageBox),
   )
 
-  const contrasts = new Map<number, number>()
+  const changes = new Map<number, GlyphChange>()
   for (const layer of splitIntoLayers(candidates, pageBox)) {
     const indexes = new Set(layer.map(glyph => glyph.index))
     const { canvas } = await drawGlyphs(view, { scale }, index => indexes.has(index))
     const drawn = readPixels(canvas, scale)
-    for (const glyph of layer) contrasts.set(glyph.index, measureContrast(glyph, drawn, background))
+    for (const glyph of layer) changes.set(glyph.index, measureChange(glyph, drawn, background))
   }
 
-  // A thin glyph in pale text has less contrast than its neighbours.
-  function isVisible({ index }: Glyph): boolean {
-    const [before = 0, own = 0, after = 0] = [index - 1, index, index + 1].map(near => contrasts.get(near))
+  function isPainted({ index, text }: Glyph): boolean {
+    const [before = 0, own = 0, after = 0] = [index - 1, index, index + 1].map(near => changes.get(near)?.contrast)
     const neighbour = Math.max(before, after)
-    return own >= MIN_CONTRAST || (neighbour >= MIN_CONTRAST && own >= neighbour / 3)
+    if (own >= MIN_CONTRAST) return true
+
+    // A thin glyph in pale text has less contrast than its neighbours, and an underline may hide an underscore.
+    return neighbour >= MIN_CONTRAST && (own >= neighbour / 3 || text === '_')
   }
 
-  return new Set(candidates.filter(isVisible))
+  const painted = candidates.filter(isPainted)
+  const legible = painted.filter(({ index, text }) => changes.get(index)?.isWhole || text === '_')
+  return { legible: new Set(legible), painted: new Set(painted) }
 }

@@ -1,5 +1,6 @@
 import type { Path2D } from '@napi-rs/canvas'
 import type { PDFPageProxy } from 'pdfjs-dist'
+import type { PDFOperatorList } from 'pdfjs-dist/types/src/display/api.js'
 import type { ShownGlyph } from './draw-glyphs.ts'
 import type { Box, RunFont } from './types.ts'
 import { transformRect } from './boxes.ts'
@@ -15,6 +16,7 @@ export interface PdfjsFont {
   isType3Font?: boolean
   missingFile?: boolean
   fallbackName: string
+  charProcOperatorList?: Map<string | undefined, PDFOperatorList>
   getPathGenerator: (objects: PDFPageProxy['commonObjs'], character: string) => Path2D
 }
 
@@ -50,6 +52,8 @@ export interface Glyph {
 }
 
 const INVISIBLE_MODE = 3
+/** `OPS.setCharWidthAndBounds`, which starts most glyphs of a Type 3 font. */
+const SET_GLYPH_BOUNDS = 49
 const DEFAULT_UNIT = 0.001
 const RE_SUBSET_PREFIX = /^[A-Z]{6}\+/
 const RE_BOLD = /bold|black|heavy|demi|-medi(?:ital)?$|^(?:cm|sf|ec)\w{0,2}bx|^cmb\d/i
@@ -79,10 +83,19 @@ function getEmHeight({ isType3Font, fontMatrix, bbox }: PdfjsFont, fontSize: num
   return isOrdinary ? 1 : height || 1
 }
 
-/** In ems, with y upward. */
-function getOutline(glyph: ShownGlyph, width: number, font: PdfjsFont, page: PDFPageProxy): number[] {
-  if (font.isType3Font || font.missingFile)
-    return /[\p{L}\p{N}]/u.test(glyph.unicode) ? [0, 0, width, 0.5] : [0, -0.2, width, 0.8]
+/** In units of the font size, with y upward. */
+function getOutline(glyph: ShownGlyph, font: PdfjsFont, page: PDFPageProxy): number[] {
+  const { fontMatrix = [DEFAULT_UNIT], charProcOperatorList } = font
+  const procedure = charProcOperatorList?.get(glyph.operatorListId)
+  if (procedure?.fnArray[0] === SET_GLYPH_BOUNDS) {
+    const { left, top, right, bottom } = transformRect(procedure.argsArray[0].slice(2), fontMatrix)
+    return [left, top, right, bottom]
+  }
+
+  if (font.isType3Font || font.missingFile) {
+    const width = glyph.width * fontMatrix[0]!
+    return /[\p{L}\p{N}]/u.test(glyph.unicode) ? [0, 0, width, 0.5] : [0, -0.2, width, 0.6]
+  }
 
   const path = font.getPathGenerator(page.commonObjs, glyph.fontChar)
   return outlines.getOrInsertComputed(path, () => path.computeTightBounds())
@@ -104,8 +117,7 @@ export function placeGlyphs(
   const stretch = Math.hypot(a, b) * horizontalScale
   const size = Math.abs((em * (a * d - b * c)) / Math.hypot(a, b)) || 0
   const angle = (Math.atan2(b * fontSize, a * fontSize) * 180) / Math.PI
-  // A Type 3 font may be drawn upside down, and turned back by the matrix.
-  const up = font.isType3Font && a * d - b * c > 0 ? -em : em
+  const glyphToPage = [a * horizontalScale, b * horizontalScale, c, d].map(factor => factor * fontSize)
 
   return shown.flatMap(glyph => {
     if (typeof glyph === 'number') {
@@ -121,7 +133,6 @@ export function placeGlyphs(
     const y = b * penX + d * penY + f
     state.advance += (width + spacing) * horizontalScale
 
-    const emToPage = [a * em * horizontalScale, b * em * horizontalScale, c * up, d * up, x, y]
     return {
       text: glyph.unicode,
       x,
@@ -130,7 +141,7 @@ export function placeGlyphs(
       width: Math.abs(width * stretch),
       size,
       font: styles.getOrInsertComputed(font, describeFont),
-      ink: transformRect(getOutline(glyph, width / em, font, page), emToPage),
+      ink: transformRect(getOutline(glyph, font, page), [...glyphToPage, x, y]),
       isUnpainted: state.renderingMode === INVISIBLE_MODE,
     }
   })

@@ -5,6 +5,9 @@ import type { PdfPage } from './types.ts'
 import { UserError } from '#base/errors'
 import { canDrawPdf, withPdfDocument } from '../../../export/pdf/load-pdfjs.ts'
 import { yieldToProgress } from '../../../log/progress.ts'
+import { findFigures } from '../figures/find-figures.ts'
+import { measureDocument } from '../figures/measure-document.ts'
+import { saveFigures } from '../figures/save-figures.ts'
 import { scanPage } from './scan-page.ts'
 
 const MAX_PAGES = 2000
@@ -45,11 +48,17 @@ export async function readPages(pdf: PDFDocumentProxy, target: ImportTarget): Pr
     await yieldToProgress()
   }
 
-  return scans.map(({ view, width, height, runs }) => ({
-    number: view.page.pageNumber,
-    width,
-    height,
-    runs,
-    figures: [],
-  }))
+  // The caller refuses a scan without text, so its pages aren't saved.
+  const hasText = scans.some(scan => scan.runs.length > 0)
+  const style = measureDocument(scans)
+  const pages: PdfPage[] = []
+  for (const scan of scans) {
+    const page = await saveFigures(scan, hasText ? findFigures(scan, style) : [], target)
+    scan.view.page.cleanup()
+    pages.push(page)
+
+    if (page.runs.some(run => run.text.includes('\uFFFD')))
+      target.reportOmission('symbols that the PDF has no text for, shown as \uFFFD', page.number)
+  }
+  return pages
 }

@@ -99,12 +99,13 @@ export async function scanPage(page: PDFPageProxy, target: ImportTarget, turn?: 
 
   const background = readPixels(canvas, scale)
   const edges = findEdges(background)
-  const visible = await findVisibleGlyphs(view, printed, background)
-  const unseen = printed.filter(glyph => !visible.has(glyph))
+  const { legible, painted } = await findVisibleGlyphs(view, printed, background)
+  const unseen = printed.filter(glyph => !legible.has(glyph))
   const unredacted = unseen.filter(glyph => !view.redactions.some(area => isMostlyIn(getEmBox(glyph), area)))
   const uncertain = findRecognizedGlyphs(unredacted, bitmaps, edges, width * height)
 
-  if (unseen.some(glyph => !uncertain.has(glyph) && getArea(glyph.ink) > 0))
+  // TeX's drawing packages leave invisible full stops behind.
+  if (unseen.some(glyph => !uncertain.has(glyph) && getArea(glyph.ink) > 0 && glyph.text !== '.'))
     target.reportOmission("text that the page doesn't show", page.pageNumber)
   if (annotations.some(({ subtype }) => subtype !== 'Link' && subtype !== 'Widget'))
     target.reportOmission('comments and other annotations', page.pageNumber)
@@ -113,7 +114,7 @@ export async function scanPage(page: PDFPageProxy, target: ImportTarget, turn?: 
     .filter(({ url = '' }) => RE_WEB_URL.test(url))
     .map(link => ({ ...locate(link), url: link.url! }))
   const spaces = new Set(glyphs.filter(({ text }) => !text.trim()).map(({ index }) => index))
-  const kept = printed.filter(glyph => visible.has(glyph) || uncertain.has(glyph))
+  const kept = printed.filter(glyph => legible.has(glyph) || uncertain.has(glyph))
   const pictures = bitmaps.map((box): Graphic => ({ ...box, kind: 'bitmap', detail: countEdges(edges, box) }))
 
   return {
@@ -123,7 +124,7 @@ export async function scanPage(page: PDFPageProxy, target: ImportTarget, turn?: 
     runs: joinGlyphs(kept, spaces, uncertain, links),
     graphics: [...pictures.filter(({ detail }) => detail > 0), ...findShapes(edges)],
     hiddenGlyphs: new Set(
-      glyphs.filter(glyph => !visible.has(glyph) && !spaces.has(glyph.index)).map(({ index }) => index),
+      glyphs.filter(glyph => !painted.has(glyph) && !spaces.has(glyph.index)).map(({ index }) => index),
     ),
   }
 }

@@ -1,0 +1,69 @@
+import type { ImportTarget } from '#formats/documents'
+import type { ScannedPage } from '../pages/scan-page.ts'
+import type { Box, PageFigure, PdfPage, TextRun } from '../pages/types.ts'
+import type { FigureRegion } from './find-figures.ts'
+import { getHeight, getWidth, intersect, pad, sharesColumn } from '../pages/boxes.ts'
+import { drawGlyphs } from '../pages/draw-glyphs.ts'
+import { toRows } from './group-text.ts'
+
+/** In px. */
+const MAX_WIDTH = 1600
+const MAX_HEIGHT = 2000
+/** In px. It limits the scale, so that a short equation isn't enlarged more than a long one. */
+const MAX_PAGE_WIDTH = 2800
+/** In points. */
+const MARGIN = 2
+/** A larger PNG is probably a photo. */
+const MAX_PNG_BYTES = 600_000
+
+async function saveCrop(page: ScannedPage, region: Box, target: ImportTarget): Promise<string> {
+  const box = intersect(pad(region, MARGIN), { left: 0, top: 0, right: page.width, bottom: page.height })
+  const scale = Math.min(MAX_WIDTH / getWidth(box), MAX_HEIGHT / getHeight(box), MAX_PAGE_WIDTH / page.width)
+  const { canvas } = await drawGlyphs(page.view, { scale, box }, index => !page.hiddenGlyphs.has(index))
+
+  const png = await canvas.encode('png')
+  return png.length > MAX_PNG_BYTES
+    ? target.saveImage(await canvas.encode('jpeg', 90), 'jpg')
+    : target.saveImage(png, 'png')
+}
+
+/** After the nearest text above it, since a figure's place in the content stream is often arbitrary. */
+function findRunIndex(region: Box, runs: TextRun[]): number {
+  const above = runs.filter(run => run.baseline < region.top + run.size / 2 && !run.isRotated)
+  const inColumn = above.filter(run => sharesColumn(run, region))
+  const nearest = (inColumn.length > 0 ? inColumn : above).toSorted((a, b) => a.baseline - b.baseline).at(-1)
+  if (!nearest)
+    return Math.max(
+      0,
+      runs.findIndex(run => sharesColumn(run, region)),
+    )
+
+  // A short last line may end to the left of a centred figure.
+  const isLeftAbove = (run?: TextRun): boolean =>
+    run !== undefined && run.baseline > nearest.baseline - nearest.size && run.baseline < region.top + run.size / 2
+  let index = runs.indexOf(nearest) + 1
+  while (isLeftAbove(runs[index])) index++
+  return index
+}
+
+/** Saves each region as an image, and takes its text out of the page. */
+export async function saveFigures(page: ScannedPage, regions: FigureRegion[], target: ImportTarget): Promise<PdfPage> {
+  const taken = new Set(
+    regions.flatMap(({ labels, caption }) => [...labels, ...caption]).flatMap(phrase => phrase.runs),
+  )
+  const runs = page.runs.filter(run => !taken.has(run))
+  const figures: PageFigure[] = []
+
+  for (const { labels, caption, ...region } of regions) {
+    figures.push({
+      ...region,
+      url: await saveCrop(page, region, target),
+      caption: toRows(caption).map(row => row.flatMap(phrase => phrase.runs)),
+      rows: region.kind === 'table' ? toRows(labels).map(row => row.map(phrase => phrase.text)) : [],
+      runIndex: findRunIndex(region, runs),
+    })
+  }
+
+  figures.sort((a, b) => a.runIndex - b.runIndex || a.top - b.top)
+  return { number: page.view.page.pageNumber, width: page.width, height: page.height, runs, figures }
+}

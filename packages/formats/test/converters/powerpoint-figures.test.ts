@@ -33,6 +33,13 @@ describe('grouping', () => {
     expect(omissions).toEqual([])
   })
 
+  it('decodes the symbols of a label', () => {
+    const shapes = drawFlow(50, 300, 'x\uF0AC3').map(shape =>
+      shape.replace('sz="1400"/>', '><a:sym typeface="Symbol"/></a:rPr>'),
+    )
+    expect(groupShapes(...shapes).figures[0]!.labels).toEqual(['x←3', 'Tadpole'])
+  })
+
   it('keeps distant drawings apart', () => {
     const { figures } = groupShapes(...drawFlow(50, 150), ...drawFlow(50, 400, 'Froglet', 'Frog'))
     expect(figures.map(({ labels }) => labels.join())).toEqual(['Egg,Tadpole', 'Froglet,Frog'])
@@ -69,9 +76,9 @@ describe('grouping', () => {
 
   it.each([
     ['an arrow', drawArrow([300, 120, 60, 0])],
-    ['a brace', drawShape([340, 100, 20, 100], { geometry: 'rightBrace', fill: '000000' })],
+    ['a brace', drawShape([400, 100, 20, 100], { geometry: 'rightBrace', fill: '000000' })],
   ])('reports %s at the text, and keeps its label as text', (_, mark) => {
-    const { figures, rest, omissions } = groupShapes(BODY, mark, drawShape([365, 110, 100, 20], { text: 'Learn this' }))
+    const { figures, rest, omissions } = groupShapes(BODY, mark, drawShape([385, 110, 100, 20], { text: 'Learn this' }))
 
     expect(figures).toEqual([])
     expect(rest.map(({ text }) => text)).toContain('Learn this')

@@ -4,10 +4,14 @@ import type { Box } from '../../../pptx/types.ts'
 import type { SourceShape, SourceSlide } from '../types.ts'
 import type { Figure } from './types.ts'
 import { XMLSerializer } from '@xmldom/xmldom'
+import { createText } from '#compiler/source'
 import { inflateBox, intersectBoxes, uniteBoxes } from '../../../pptx/boxes.ts'
 import { NAMESPACES } from '../../../pptx/pptx-package.ts'
 import { readXmlPart } from '../../office/read-parts.ts'
+import { getSpanText } from '../../office/spans-to-markdown.ts'
 import { findChild, findDescendants, getAttribute, getChildren } from '../../office/xml.ts'
+import { joinLines, readLines } from '../convert-text.ts'
+import { readShapeParagraphs } from '../read-paragraphs.ts'
 import { getTarget } from '../read-presentation.ts'
 import { listLeaves, readFlag, readPlainText } from '../read-shapes.ts'
 import { isFilled } from './classify-shapes.ts'
@@ -41,11 +45,23 @@ function readSmartArtLabels({ element }: SourceShape, slide: SourceSlide): strin
   return getChildren(findChild(drawing, 'spTree')).map(readPlainText)
 }
 
+/** Decodes symbol fonts, and writes formulas as TeX: without their structure, B/2 would read as B2. */
+function readLabel(shape: SourceShape, slide: SourceSlide): string {
+  if (shape.kind === 'table') return shape.text
+
+  // The image shows what can't be decoded.
+  const lines = readLines(readShapeParagraphs(shape, slide), { slide, report: () => {} })
+  const spans = joinLines(lines, createText(' '))
+  return spans
+    .map(span => (span.node.type === 'html' ? span.node.value.replaceAll('$', '') : getSpanText(span)))
+    .join('')
+}
+
 function listLabels(members: SourceShape[], slide: SourceSlide): string[] {
   const covers = listLeaves(slide.shapes).filter(isFilled)
 
   function readLabels(shape: SourceShape): string[] {
-    if (shape.kind !== 'smartart') return shape.coveredBy.length > 0 ? [] : [shape.text]
+    if (shape.kind !== 'smartart') return shape.coveredBy.length > 0 ? [] : [readLabel(shape, slide)]
     const isCovered = covers.some(({ zIndex, box }) => zIndex > shape.zIndex && intersectBoxes(box, shape.box))
     return isCovered ? [] : readSmartArtLabels(shape, slide)
   }

@@ -16,7 +16,9 @@ interface Cluster {
 }
 
 /** How far a drawing reaches for each kind of neighbour, as a share of the slide's width. */
-const REACH: Record<Role, number> = { drawing: 0.06, label: 0.03, picture: 0.015, body: 0.01 }
+const REACH: Record<Role, number> = { drawing: 0.06, label: 0.045, picture: 0.015, body: 0.01 }
+const BRACE_REACH = 0.25
+const RE_SIDE_BRACE = /^(?:left|right)Brac/
 /** In points. Pictures that are placed side by side often overlap by less. */
 const MIN_OVERLAP = 2
 /** More lines and arrows than this are a drawing of their own. */
@@ -26,6 +28,12 @@ const MIN_DIAGRAM_BOXES = 3
 
 const getTextBox = ({ textBox, box }: SourceShape): Box => textBox ?? box
 const isNear = (a: Box, b: Box, gap: number): boolean => intersectBoxes(inflateBox(a, gap), b) !== undefined
+
+function isMarking(mark: SourceShape, text: SourceShape, slideWidth: number): boolean {
+  // A brace stands clear of the longest line that it spans.
+  const gap = RE_SIDE_BRACE.test(readGeometry(mark)) ? BRACE_REACH * slideWidth : 0
+  return isNear(inflateBox(getTextBox(text), gap, 0), mark.box, REACH.body * slideWidth)
+}
 
 function isOnPicture({ shapes, box }: Cluster, picture: Box): boolean {
   if (shapes.some(isFilled)) return isNear(picture, box, -MIN_OVERLAP)
@@ -97,7 +105,7 @@ export function groupFigures(
   })
   const body = items.filter(({ role }) => role === 'body').flatMap(({ shapes }) => shapes)
   const texts = listLeaves(body).filter(({ text }) => text)
-  const isAtText = ({ box }: SourceShape) => texts.some(text => isNear(getTextBox(text), box, REACH.body * width))
+  const isAtText = (mark: SourceShape) => texts.some(text => isMarking(mark, text, width))
   const isCovered = ({ box, zIndex }: SourceShape) =>
     body.some(front => front.zIndex > zIndex && isFilled(front) && isNear(box, front.box, -MIN_OVERLAP))
 

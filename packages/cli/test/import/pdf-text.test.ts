@@ -1,5 +1,5 @@
 import type { PageFigure, PdfPage, TextRun } from '../../src/import/pdf/pages/types.ts'
-import type { Bookmark } from '../../src/import/pdf/text/find-headings.ts'
+import type { Bookmark } from '../../src/import/pdf/text/types.ts'
 import { describe, expect, it } from 'vitest'
 import { convertPages } from '../../src/import/pdf/text/convert-pages.ts'
 
@@ -38,7 +38,7 @@ function convert(pages: TextRun[][], options: Partial<PdfPage> = {}, bookmarks: 
   const omissions: Record<string, number[]> = {}
   const markdown = convertPages(
     pages.map((runs, index) => ({ number: index + 1, width: 600, height: 800, runs, figures: [], ...options })),
-    bookmarks,
+    { bookmarks },
     {
       saveImage: () => '',
       reportProgress: () => {},

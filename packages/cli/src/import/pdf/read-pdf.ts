@@ -1,7 +1,7 @@
 import type { ImportTarget } from '#formats/documents'
 import { UserError } from '#base/errors'
 import { readPages, withImportedPdf } from './pages/read-pages.ts'
-import { readBookmarks } from './read-bookmarks.ts'
+import { readHints } from './read-hints.ts'
 import { convertPages } from './text/convert-pages.ts'
 
 /** Converts what a PDF shows to Markdown. */
@@ -15,6 +15,6 @@ export function readPdf(bytes: Uint8Array, target: ImportTarget): Promise<string
       )
     }
 
-    return convertPages(pages, await readBookmarks(pdf), target)
+    return convertPages(pages, await readHints(pdf), target)
   })
 }

@@ -5,10 +5,15 @@ import { findCommonest } from './typography.ts'
 
 /** In em. Justified text has narrower spaces. */
 const WIDE_GAP = 2
-const MIN_SPACE = 0.2
+const MIN_SPACE = 0.4
 const MAX_SCRIPT_SCALE = 0.9
 const MIN_SCRIPT_SHIFT = 0.08
+const RE_URL = /^https?:\S+$/
 const RE_WORD = /[\p{L}\p{N}]/u
+
+/** Starts in a script that has no spaces between words. */
+export const RE_UNSPACED =
+  /^[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Thai}\u3000-\u303F\u30FC\uFF00-\uFF60]/u
 
 export const getLines = ({ items }: TextPage): Line[] => items.filter(item => item.type === 'line')
 
@@ -30,8 +35,10 @@ export function createLine(runs: TextRun[], page: number): Line {
   const lineRuns = runs.map((run, index): LineRun => {
     const isScript = run.size < size * MAX_SCRIPT_SCALE && Math.abs(run.baseline - baseline) > size * MIN_SCRIPT_SHIFT
     const script = run.baseline < baseline ? 'sup' : 'sub'
-    const needsSpace = getGapAfter(index) > MIN_SPACE * 2 && !run.text.endsWith(' ')
-    return { ...run, text: needsSpace ? `${run.text} ` : run.text, script: isScript ? script : undefined }
+    const needsSpace = getGapAfter(index) > MIN_SPACE && !run.text.endsWith(' ')
+    // Some fonts name their hyphen as the soft one.
+    const text = run.text.replaceAll('\u00AD', '-')
+    return { ...run, text: needsSpace ? `${text} ` : text, script: isScript ? script : undefined }
   })
   const words = lineRuns.filter(run => !run.script && RE_WORD.test(run.text))
   const text = lineRuns.map(run => run.text).join('')
@@ -46,10 +53,10 @@ export function createLine(runs: TextRun[], page: number): Line {
     baseline,
     size,
     isBold: words.length > 0 && words.every(run => run.font.isBold),
-    isCode: runs[0]!.font.isMonospace && words.every(run => run.font.isMonospace),
+    isCode: runs[0]!.font.isMonospace && words.every(run => run.font.isMonospace) && !RE_URL.test(text),
     isUncertain: runs[0]!.isUncertain,
     // The gap after the first run may follow a list marker or a heading's number.
-    hasGap: runs.some((run, index) => getGapAfter(index) > WIDE_GAP && (index > 0 || run.text.length > 8)),
+    hasGap: runs.some((run, index) => getGapAfter(index) > WIDE_GAP * (index === 0 && run.text.length < 8 ? 2 : 1)),
   }
 }
 

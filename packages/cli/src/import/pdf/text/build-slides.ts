@@ -1,8 +1,11 @@
 /** Turns each page of a presentation into one slide. */
 import type { ImportTarget } from '#formats/documents'
 import type { Block, TextBlock, TextPage, Typography } from './types.ts'
-import { canBeHeading, findAuthor, findLargest, getBlockText, isText, markHeading } from './find-headings.ts'
+import { getLines } from './build-lines.ts'
+import { arrangeCover, findLargest } from './find-cover.ts'
+import { canBeHeading, markHeading } from './find-headings.ts'
 import { groupBlocks } from './group-blocks.ts'
+import { isText } from './text-blocks.ts'
 
 /** A landscape handout has room for more lines. */
 const MAX_LINES_PER_SLIDE = 45
@@ -50,23 +53,35 @@ function findTitle(blocks: Block[], page: TextPage, isFirst: boolean, bodySize: 
   return line && (isFirst || line.size > bodySize * 1.05 || (line.isBold && !largest.marker)) ? largest : undefined
 }
 
+/** A slide's content stream has the order in which its shapes were stacked, so a figure goes above the text below it. */
+function placeFigures(page: TextPage): TextPage['items'] {
+  const lines = getLines(page)
+  const figures = page.items.filter(item => item.type === 'figure').toSorted((a, b) => a.top - b.top)
+  const figuresAbove = Map.groupBy(figures, ({ right, bottom }) =>
+    lines.find(line => line.baseline > bottom && line.left < right),
+  )
+
+  return [...lines.flatMap(line => [...(figuresAbove.get(line) ?? []), line]), ...(figuresAbove.get(undefined) ?? [])]
+}
+
 /** @returns each slide's blocks, with its title first */
 export function buildSlides(pages: TextPage[], typography: Typography): { slides: Block[][]; author?: string } {
-  let author: TextBlock | undefined
+  let author: string | undefined
 
   const slides = pages.map((page, index) => {
-    const blocks = groupBlocks(page.items, typography)
+    const blocks = groupBlocks(placeFigures(page), typography)
     const title = findTitle(blocks, page, index === 0, typography.bodySize)
     if (!title) return blocks
 
     // A first slide with a list or a paragraph is no cover.
     const texts = blocks.filter(isText)
     const isCover = index === 0 && texts.every(canBeHeading)
-    if (isCover) author = findAuthor(texts, title)
+    const arranged = arrangeCover(blocks, { title, blocks: isCover ? texts : [] })
+    if (isCover) author = arranged.author
 
     markHeading(title, isCover ? 1 : 2)
-    return [title, ...blocks.filter(block => block !== title && block !== author)]
+    return arranged.blocks
   })
 
-  return { slides: slides.filter(blocks => blocks.length > 0), author: author && getBlockText(author) }
+  return { slides: slides.filter(blocks => blocks.length > 0), author }
 }

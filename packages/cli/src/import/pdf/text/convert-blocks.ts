@@ -18,11 +18,11 @@ interface OpenList {
 const RE_NUMBER = /^(0|[1-9]\d*)[.)]$/
 
 /** A table's cells become its alt text, so that a screen reader or an outline can use them. */
-function convertFigure({ kind, url, caption, rows }: Figure, dehyphenate: Dehyphenator): Paragraph[] {
+function convertFigure({ url, caption, rows }: Figure, dehyphenate: Dehyphenator): Paragraph[] {
   const lines = caption.filter(runs => runs.length > 0).map(runs => createLine(runs, 0))
   const children = convertInline(lines, dehyphenate, { isHeading: true })
   const cells = rows.map(row => row.join(', ')).join('; ')
-  const alt = cells || toPlainText(children) || kind
+  const alt = cells || toPlainText(children)
 
   const image: Paragraph = { type: 'paragraph', children: [{ type: 'image', url, alt }] }
   return children.length > 0 ? [image, { type: 'paragraph', children: [{ type: 'emphasis', children }] }] : [image]
@@ -50,7 +50,11 @@ function countParents(open: OpenList[], { lines: [line], marker }: TextBlock): n
   if (sibling >= 0 && !isInColumn(open[sibling]!)) return sibling
   if (marker) return open.findLastIndex(list => isIndented(list) || !isInColumn(list)) + 1
 
-  return open.findLastIndex(list => isIndented(list) && line.left < list.marker.textLeft + line.size * 4) + 1
+  return (
+    open.findLastIndex(
+      list => isIndented(list) && (isInColumn(list) || line.left < list.marker.textLeft + line.size * 4),
+    ) + 1
+  )
 }
 
 function nestBlocks(blocks: Block[], dehyphenate: Dehyphenator): RootContent[] {

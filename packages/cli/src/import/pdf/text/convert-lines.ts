@@ -4,18 +4,16 @@ import type { Mark, Span } from '#formats/mdast'
 import type { Line, LineRun } from './types.ts'
 import { createText } from '#compiler/source'
 import { toPhrasing } from '#formats/mdast'
-import { dropCharacters } from './build-lines.ts'
+import { dropCharacters, RE_UNSPACED } from './build-lines.ts'
 import { isBelow } from './group-blocks.ts'
 import { findCommonest } from './typography.ts'
 
 /** Returns the first half of a word that the end of a line splits. */
 export type Dehyphenator = (line: Line, next: Line) => string | undefined
 
-const UNSPACED = String.raw`[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Thai}\u3000-\u303F\u30FC\uFF00-\uFF60]`
-const RE_UNSPACED_START = new RegExp(`^${UNSPACED}`, 'u')
-/** Also a dash that touches its word, and a hyphen in a range. */
-const RE_UNSPACED_END = new RegExp(String.raw`(?:${UNSPACED}|\S[—–]|\d-)$`, 'u')
-const RE_OPEN_URL = /^\(?(?:https?:|www\.).*[/_=&?-]$/
+/** A dash that touches its word, or the hyphen of a range. */
+const RE_CLOSED_DASH = /(?:\S[—–]|\d-)$/
+const RE_OPEN_URL = /^\(?(?:https?:|www\.|\/\/)(?:.*[/_=&?.-])?$/
 const MAX_CODE_COLUMNS = 200
 
 function isSplitUrl(line: Line, next: Line): boolean {
@@ -24,7 +22,7 @@ function isSplitUrl(line: Line, next: Line): boolean {
   const { url } = line.runs.at(-1)!
   if (url) return url === next.runs[0]!.url && url.includes(lastWord.slice(-4) + nextWord.slice(0, 3))
 
-  return RE_OPEN_URL.test(lastWord) && /[/._-]\w/.test(nextWord)
+  return RE_OPEN_URL.test(lastWord) && (nextWord.includes('/') || (!lastWord.endsWith('.') && /[._-]\w/.test(nextWord)))
 }
 
 /** Ends a line's last run as the next line requires: with a space, with its hyphen, or with neither. */
@@ -34,7 +32,8 @@ function endLine(text: string, line: Line, next: Line, dehyphenate: Dehyphenator
   const half = dehyphenate(line, next)
   if (half !== undefined) return half.endsWith('-') ? text : text.slice(0, -1)
 
-  return RE_UNSPACED_END.test(line.text) || RE_UNSPACED_START.test(next.text) ? text : `${text} `
+  const isUnspaced = RE_UNSPACED.test(line.text.slice(-1)) || RE_UNSPACED.test(next.text)
+  return isUnspaced || RE_CLOSED_DASH.test(line.text) ? text : `${text} `
 }
 
 function toSpans(run: LineRun, ignored: Mark[]): Span[] {
@@ -51,7 +50,7 @@ function toSpans(run: LineRun, ignored: Mark[]): Span[] {
     ]
   }
 
-  const node = createText(text.replaceAll('\u00AD', '').replaceAll(/ {2,}/g, ' '))
+  const node = createText(text.replaceAll(/ {2,}/g, ' '))
   return [{ node, marks: font.isMonospace ? [] : marks, size, isCode: font.isMonospace, link: url }]
 }
 

@@ -3,8 +3,7 @@ import type { RootContent } from 'mdast'
 import type { ImportTarget } from '#formats/documents'
 import type { PdfPage, TextRun } from '../pages/types.ts'
 import type { Dehyphenator } from './convert-lines.ts'
-import type { Bookmark } from './find-headings.ts'
-import type { TextPage, Typography } from './types.ts'
+import type { Bookmark, PdfHints, TextPage, Typography } from './types.ts'
 import { createDehyphenator, guessLanguage } from '#compiler/prose'
 import { formatFrontmatter, serializeImported } from '#formats/mdast'
 import { buildLines, getLines } from './build-lines.ts'
@@ -25,6 +24,7 @@ interface Content {
 const RUN_OMISSIONS: [description: string, applies: (run: TextRun) => boolean][] = [
   ['text that the page may not show, now in a hidden range', run => run.isUncertain && !run.isRotated],
   ['rotated text', run => run.isRotated],
+  ['symbols that have no text, now \uFFFD', run => run.text.includes('\uFFFD')],
   ['right-to-left text, whose order may be wrong', run => /[\p{Script=Arabic}\p{Script=Hebrew}]/u.test(run.text)],
 ]
 
@@ -74,7 +74,7 @@ function convertArticle(
   return { nodes: convertBlocks(blocks, dehyphenate), author }
 }
 
-export function convertPages(pdfPages: PdfPage[], bookmarks: Bookmark[], target: ImportTarget): string {
+export function convertPages(pdfPages: PdfPage[], { bookmarks, isHyphenated }: PdfHints, target: ImportTarget): string {
   reportPages(pdfPages, target)
 
   const wholePages = markProseFonts(pdfPages).map(buildLines)
@@ -87,7 +87,11 @@ export function convertPages(pdfPages: PdfPage[], bookmarks: Bookmark[], target:
   const footnotes = extractFootnotes(pages, bodySize)
 
   const prose = pages.flatMap(getLines).filter(line => !line.isCode)
-  const dehyphenate = createDehyphenator(prose)
+  for (const [index, line] of prose.entries()) {
+    if (line.hasGap && prose[index + 1]?.hasGap) target.reportOmission('the alignment of text in columns', line.page)
+  }
+
+  const dehyphenate = createDehyphenator(prose, isHyphenated)
   const { nodes, author } = isSlides
     ? convertSlides(pages, typography, dehyphenate)
     : convertArticle(pages, typography, dehyphenate, bookmarks)

@@ -5,7 +5,7 @@ import { isSameSize } from './typography.ts'
 const RE_LABEL = /^(\d{1,3}|[*∗†‡§¶]{1,3})\.? ?(?=\S)/u
 const MAX_FOOTNOTE_SCALE = 0.95
 
-/** Finds a superscript above the footnote. One after a single letter or a digit is an exponent. */
+/** Finds a superscript with the footnote's label. One after a single letter or a digit is an exponent. */
 function findReference(lines: Line[], note: Line, label: string): LineRun | undefined {
   const isReference = (run: LineRun, index: number, runs: LineRun[]) =>
     run.script === 'sup' &&
@@ -13,9 +13,7 @@ function findReference(lines: Line[], note: Line, label: string): LineRun | unde
     run.text.trim().replace('∗', '*') === label.replace('∗', '*') &&
     /(?:\p{L}{2}|\d{4}|\p{P}) ?$/u.test(runs[index - 1]?.text ?? '')
 
-  return lines
-    .filter(line => line.baseline < note.baseline && line.size > note.size)
-    .flatMap(line => line.runs.filter(isReference))[0]
+  return lines.slice(0, lines.indexOf(note)).flatMap(line => line.runs.filter(isReference))[0]
 }
 
 function extractFromPage(page: TextPage, bodySize: number, footnotes: Footnote[]): void {
@@ -23,14 +21,18 @@ function extractFromPage(page: TextPage, bodySize: number, footnotes: Footnote[]
   const moved = new Set<unknown>()
 
   for (const [index, line] of lines.entries()) {
-    if (line.size > bodySize * MAX_FOOTNOTE_SCALE || line.baseline < page.height / 2) continue
+    if (line.baseline < page.height / 2) continue
+
+    const [first] = line.runs
+    const above = lines[index - 1]
+    const isSmall = line.size < bodySize * MAX_FOOTNOTE_SCALE
+    // A wrapped line may start with a reference.
+    const hasRaisedLabel = first!.script === 'sup' && !(above && !moved.has(above) && isNextLine(above, line))
 
     // A raised label may stand directly before a digit.
-    const [first] = line.runs
     const [prefix = '', label] = RE_LABEL.exec(first!.script ? `${first!.text.trim()} _` : line.text) ?? []
-    const reference = label ? findReference(lines, line, label) : undefined
+    const reference = label && (isSmall || hasRaisedLabel) ? findReference(lines, line, label) : undefined
     const text = dropCharacters(line.runs, first!.script ? first!.text.length : prefix.length)
-    const above = lines[index - 1]
 
     if (reference && text.length > 0) {
       reference.footnote = String(footnotes.length + 1)

@@ -1,13 +1,9 @@
 /** Finds the title and the headings, by their size, weight and numbers and by the PDF's bookmarks. */
-import type { Block, Line, TextBlock } from './types.ts'
-import { looksLikeNames, RE_CAPTION } from '#compiler/prose'
+import type { Block, Bookmark, TextBlock } from './types.ts'
+import { RE_CAPTION } from '#compiler/prose'
+import { arrangeCover, findCover } from './find-cover.ts'
+import { getBlockText, isText } from './text-blocks.ts'
 import { roundSize } from './typography.ts'
-
-export interface Bookmark {
-  title: string
-  depth: number
-  page: number
-}
 
 interface Heading {
   block: TextBlock
@@ -20,15 +16,10 @@ interface Heading {
 const MAX_HEADING_LENGTH = 160
 const MAX_BOLD_HEADING_LENGTH = 90
 const MIN_HEADING_SCALE = 1.12
+const RE_CAPITALS = /^\p{Lu}{4}/u
 const RE_NUMBER = /^(\d{1,2}(?:\.\d{1,2})*\.?|[A-Z](?:\.\d{1,2})+\.?|[IVX]{1,5}\.) (?=\S)/
 /** "Chapter 3", on a line of its own. */
 const RE_LABEL = /^(?:\p{Lu}\p{L}+ )?(?:\d{1,2}|[IVX]{1,5}|[A-Z])$/u
-const RE_ABSTRACT = /^(?:abstract|résumé|zusammenfassung|resumen|introduction)\b/iu
-const RE_INSTITUTION = /univ|institut|college|school|[ée]cole|lyc[ée]e|department|\b(?:inc|labs?)\b/iu
-
-export const getBlockText = ({ lines }: TextBlock): string => lines.map(line => line.text).join(' ')
-
-export const isText = (block: Block | undefined): block is TextBlock => block?.type === 'text'
 
 function getBookmarkKey(title: string, page: number): string {
   return `${page} ${title.normalize('NFKC').replace(RE_NUMBER, '').replaceAll(/\P{L}/gu, '').toLowerCase()}`
@@ -60,7 +51,13 @@ function compareRank(a: Heading, b: Heading): number {
   if (a.bookmarkDepth && b.bookmarkDepth) return a.bookmarkDepth - b.bookmarkDepth
   if (a.numberParts && b.numberParts && a.numberParts !== b.numberParts) return a.numberParts - b.numberParts
 
-  return b.size - a.size || Number(!a.bookmarkDepth) - Number(!b.bookmarkDepth) || a.numberParts - b.numberParts
+  if (a.size !== b.size || (a.numberParts && b.numberParts)) return b.size - a.size
+
+  // "Abstract" is beside "1 Introduction", but a bold line is below "1.2 Naming".
+  const getWeight = ({ block, bookmarkDepth, numberParts }: Heading) =>
+    Number(Boolean(bookmarkDepth) || numberParts > 1) +
+    Number(RE_CAPITALS.test(getBlockText(block).replace(RE_NUMBER, '')))
+  return getWeight(b) - getWeight(a)
 }
 
 /** Moves "Chapter 3" into the large heading below it. */
@@ -78,37 +75,6 @@ function mergeLabels(blocks: Block[], bodySize: number): Block[] {
   })
 }
 
-export function findLargest(blocks: TextBlock[]): TextBlock | undefined {
-  return blocks.toSorted((a, b) => roundSize(b.lines[0].size) - roundSize(a.lines[0].size))[0]
-}
-
-const isProse = (block: Block) => isText(block) && getBlockText(block).length > MAX_HEADING_LENGTH
-
-/** Lists the text of the first page, up to its first paragraph or section. */
-function listCoverBlocks(blocks: Block[]): TextBlock[] {
-  const texts = blocks.filter(isText)
-  const end = texts.findIndex(block => {
-    const text = getBlockText(block)
-    const isSection = RE_ABSTRACT.test(text) || RE_NUMBER.test(text)
-    return block.lines[0].page !== texts[0]!.lines[0].page || isProse(block) || (isSection && block !== texts[0])
-  })
-
-  return texts.slice(0, end < 0 ? undefined : end)
-}
-
-/** Finds the first line of names below the title. */
-export function findAuthor(cover: TextBlock[], title: TextBlock): TextBlock | undefined {
-  const isPlain = (line: Line) => !line.isUncertain && !line.runs.some(run => run.script)
-
-  return cover.slice(cover.indexOf(title) + 1).find(block => {
-    const text = getBlockText(block)
-    const hasCase = /\p{Ll}/u.test(text)
-    return !block.marker && block.lines.every(isPlain) && hasCase && looksLikeNames(text) && !RE_INSTITUTION.test(text)
-  })
-}
-
-const getStyle = ({ lines: [line] }: TextBlock) => `${roundSize(line.size)} ${line.isBold}`
-
 function listHeadings(blocks: Block[], bodySize: number, bookmarks: Bookmark[]): Heading[] {
   const depths = new Map(bookmarks.map(({ title, depth, page }) => [getBookmarkKey(title, page), depth]))
 
@@ -119,7 +85,7 @@ function listHeadings(blocks: Block[], bodySize: number, bookmarks: Bookmark[]):
     const last = block.lines.at(-1)!
     const size = roundSize(last.size)
     const bookmarkDepth = [text, last.text].map(title => depths.get(getBookmarkKey(title, last.page))).find(Boolean)
-    const isLarge = size >= bodySize * MIN_HEADING_SCALE && !/[,;]$/.test(text)
+    const isLarge = size >= bodySize * MIN_HEADING_SCALE && !last.hasGap && !/[,;]$/.test(text)
     if (!bookmarkDepth && !isLarge && !(size >= bodySize * 0.95 && isEmphasized(block, blocks[index + 1]))) return []
 
     const numberParts = RE_NUMBER.exec(text)?.[1]!.split('.').filter(Boolean).length ?? 0
@@ -139,47 +105,21 @@ export function findHeadings(
 ): { blocks: Block[]; author?: string } {
   const blocks = mergeLabels(content, bodySize)
   const headings = listHeadings(blocks, bodySize, bookmarks)
-  const cover = listCoverBlocks(blocks)
-  const inCover = new Set(cover)
-  const onCover = headings.filter(({ block }) => inCover.has(block)).map(({ block }) => block)
-  const laterStyles = new Set(headings.filter(({ block }) => !inCover.has(block)).map(({ block }) => getStyle(block)))
-
-  // A book's title may be set like its chapters, but then it has a page without prose.
-  const largest = findLargest(onCover)
-  const hasTitlePage = !blocks.some(
-    block => isProse(block) && isText(block) && block.lines[0].page === largest?.lines[0].page,
+  const cover = findCover(
+    blocks,
+    headings.map(({ block }) => block),
   )
-  const title = largest && (hasTitlePage || !laterStyles.has(getStyle(largest))) ? largest : undefined
-  const sections = headings.filter(({ block }) => {
-    if (!title || !inCover.has(block)) return true
-    // Authors and their addresses are often large or bold.
-    return (
-      block !== title &&
-      laterStyles.has(getStyle(block)) &&
-      !(hasTitlePage && cover.length < 12 && isAlone(cover, blocks))
-    )
-  })
-  const sectionBlocks = new Set(sections.map(({ block }) => block))
-  const firstSection = cover.findIndex(block => sectionBlocks.has(block))
-  const author = title && findAuthor(cover.slice(0, firstSection < 0 ? undefined : firstSection), title)
+  const inCover = new Set(cover.blocks)
+  if (cover.title) markHeading(cover.title, 1)
 
   const open: Heading[] = []
-  for (const heading of sections) {
-    open.length = open.findLastIndex(parent => compareRank(parent, heading) < 0) + 1
+  for (const heading of headings.filter(({ block }) => !inCover.has(block))) {
+    // "5.1" belongs to "5", whatever is between them.
+    const numbered = open.findLastIndex(parent => parent.numberParts > 0 && parent.numberParts < heading.numberParts)
+    open.length = (numbered < 0 ? open.findLastIndex(parent => compareRank(parent, heading) < 0) : numbered) + 1
     open.push(heading)
     markHeading(heading.block, open.length + 1)
   }
-  if (!title) return { blocks }
 
-  markHeading(title, 1)
-  return {
-    blocks: [title, ...blocks.filter(block => block !== title && block !== author)],
-    author: author && getBlockText(author),
-  }
-}
-
-/** Whether the cover has its page to itself. */
-function isAlone(cover: TextBlock[], blocks: Block[]): boolean {
-  const next = blocks.filter(isText)[cover.length]
-  return next !== undefined && next.lines[0].page !== cover[0]!.lines[0].page
+  return arrangeCover(blocks, cover)
 }

@@ -1,19 +1,23 @@
 /** Groups lines into paragraphs, list items and code, also across columns, pages and figures. */
 import type { Block, Figure, Line, ListMarker, TextBlock, Typography } from './types.ts'
 import { endsSentence, startsLowercase } from '#compiler/prose'
+import { RE_UNSPACED } from './build-lines.ts'
 import { findListMarker } from './list-markers.ts'
-import { isSameSize } from './typography.ts'
+import { isSameSize, roundSize } from './typography.ts'
 
 /** The lines on each side that show where a column ends. */
 const NEIGHBOURS = 8
 /** In em. */
 const MIN_INDENT = 0.7
-const MIN_COLUMN_WIDTH = 14
-const RE_FIRST_WORD = /^(?:[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Thai}]|\S+)/u
+const MIN_COLUMN_WIDTH = 12
+/** Short lines of similar length are more often a list than a paragraph. */
+const MIN_RAGGED_WIDTH = 20
 
 interface Context extends Typography {
   /** The right edge of each line's column. */
   margins: Map<Line, number>
+  /** The lines that end exactly where a neighbour does. */
+  justified: Set<Line>
 }
 
 /** Whether a line is further down in the same column. */
@@ -21,29 +25,33 @@ export function isBelow(line: Line, above: Line): boolean {
   return line.page === above.page && line.baseline > above.baseline && line.left < above.right + line.size * 4
 }
 
-function findMargins(lines: Line[]): Map<Line, number> {
-  const findMargin = (line: Line, index: number) => {
-    const isJustified = [lines[index - 1], lines[index + 1]].some(
-      other =>
-        other && Math.abs(other.right - line.right) < 0.5 && line.right - line.left > line.size * MIN_COLUMN_WIDTH,
-    )
+function measureColumns(lines: Line[]): Pick<Context, 'margins' | 'justified'> {
+  const isJustified = (line: Line, index: number) =>
+    line.right - line.left > line.size * MIN_COLUMN_WIDTH &&
+    [lines[index - 1], lines[index + 1]].some(other => other && Math.abs(other.right - line.right) < 0.3)
+  const justified = new Set(lines.filter(isJustified))
+
+  function findMargin(line: Line, index: number): number {
     const column = lines
       .slice(Math.max(0, index - NEIGHBOURS), index + NEIGHBOURS)
-      .filter(other => other.page === line.page && other.left < line.right && !other.hasGap)
-      .filter(other => other.size < line.size * 1.1)
-    return isJustified ? line.right : Math.max(line.right, ...column.map(other => other.right))
+      .filter(other => other.page === line.page && other.left < line.right)
+      .filter(other => !other.hasGap && other.size < line.size * 1.1)
+    return justified.has(line) ? line.right : Math.max(line.right, ...column.map(other => other.right))
   }
 
-  return new Map(lines.map((line, index) => [line, findMargin(line, index)]))
+  return { justified, margins: new Map(lines.map((line, index) => [line, findMargin(line, index)])) }
 }
 
 /** Whether the next line's first word would not have fitted. */
-function isFull(line: Line, next: Line, { margins }: Context): boolean {
+function isFull(line: Line, next: Line, { margins, justified }: Context): boolean {
   const margin = margins.get(line)!
   const characterWidth = (next.right - next.left) / next.text.length
-  const wordWidth = (RE_FIRST_WORD.exec(next.text)![0].length + 2) * characterWidth * 1.1
+  const wordLength = RE_UNSPACED.test(next.text) ? 1 : next.text.split(' ')[0]!.length
+  const wordWidth = (wordLength + 2) * characterWidth * 1.1
 
-  return line.right + wordWidth > margin && margin - line.left > line.size * MIN_COLUMN_WIDTH
+  const isWide = margin - line.left > line.size * (RE_UNSPACED.test(next.text) ? MIN_COLUMN_WIDTH : MIN_RAGGED_WIDTH)
+
+  return justified.has(line) || (line.right + wordWidth > margin && isWide)
 }
 
 function isMidSentence(last: Line, line: Line, context: Context): boolean {
@@ -53,6 +61,14 @@ function isMidSentence(last: Line, line: Line, context: Context): boolean {
 
 function isTight(last: Line, line: Line, { getLeading }: Context): boolean {
   return isBelow(line, last) && line.baseline - last.baseline < getLeading(line.size) + line.size * 0.2
+}
+
+/** Whether a hyphenated word, or a URL in a monospace font, goes on in the line below. */
+function isSplitWord(last: Line, line: Line, context: Context): boolean {
+  if (/\p{L}-$/u.test(last.text)) return startsLowercase(line) && !line.isCode
+
+  const isMonospace = last.runs.at(-1)!.font.isMonospace && line.runs[0]!.font.isMonospace
+  return isMonospace && /(?:^| )https?:\S*$|^\S+\/$/.test(last.text) && isTight(last, line, context)
 }
 
 /** Whether a line is the next of a block, directly below it. */
@@ -67,9 +83,10 @@ function continuesBelow(block: TextBlock, line: Line, context: Context): boolean
   if (!isTight(last, line, context) || last.hasGap || line.hasGap) return false
   if (hasChangedWeight && (endsSentence(last) || !isFull(last, line, context))) return false
 
-  const isHeading = (line.size > context.bodySize * 1.1 || (line.isBold && last.isBold)) && !endsSentence(last)
+  const isHeading = (line.size > context.bodySize * 1.1 || (line.isBold && last.isBold)) && !/[.!?]$/.test(last.text)
   const isHanging = block.marker && Math.abs(line.left - block.marker.textLeft) < line.size && !endsSentence(last)
-  if (isHeading || isHanging) return true
+  const isInNarrowBox = startsLowercase(line) && !startsLowercase(block.lines[0]) && !endsSentence(last)
+  if (isHeading || isHanging || isInNarrowBox) return true
 
   // A first line may be indented or hang, so it says nothing about the second.
   const shift = (line.left - last.left) / line.size
@@ -85,7 +102,7 @@ function continuesElsewhere(block: TextBlock, line: Line, next: Line | undefined
   if (!endsSentence(last)) return true
 
   const isIndented = next && isTight(line, next, context) && Math.abs(line.left - next.left) > line.size * MIN_INDENT
-  return !isIndented && block.lines.length > 1 && context.margins.get(last)! - last.right < 0.5
+  return !isIndented && block.lines.length > 1 && context.justified.has(last)
 }
 
 /** A dash or a number at the start of a line may be part of a wrapped sentence. */
@@ -105,7 +122,7 @@ function continuesCode(block: TextBlock, line: Line): boolean {
 
 export function groupBlocks(items: (Line | Figure)[], typography: Typography): Block[] {
   const lines = items.filter(item => item.type === 'line')
-  const context: Context = { ...typography, margins: findMargins(lines) }
+  const context: Context = { ...typography, ...measureColumns(lines) }
   const nextLines = new Map(lines.map((line, index) => [line, lines[index + 1]]))
   const blocks: Block[] = []
   // A figure, small print or uncertain text may interrupt this block.
@@ -121,9 +138,9 @@ export function groupBlocks(items: (Line | Figure)[], typography: Typography): B
       if (last.isUncertain !== line.isUncertain) return false
       if (block.type === 'code') return block === previous && line.isCode && continuesCode(block, line)
       if (marker && startsItem(marker, line, block, context)) return false
+      if (block === previous && isSplitWord(last, line, context)) return true
       if (line.isCode && (endsSentence(last) || !isFull(last, line, context))) return false
-      // Inline code and small capitals change a line's size.
-      if (!isSameSize(last.size, line.size) && !sharesSize(last, line)) return false
+      if (!sharesSize(last, line)) return false
 
       return block === previous && isBelow(line, last)
         ? continuesBelow(block, line, context)
@@ -151,7 +168,9 @@ export function groupBlocks(items: (Line | Figure)[], typography: Typography): B
   return blocks
 }
 
+/** Inline code and small capitals can outweigh the rest of a line. */
 function sharesSize(last: Line, line: Line): boolean {
-  const getLargest = ({ runs }: Line) => Math.max(...runs.map(run => run.size))
-  return isSameSize(getLargest(last), getLargest(line))
+  const listSizes = ({ runs }: Line) => runs.filter(run => !run.script && /\p{L}/u.test(run.text)).map(run => run.size)
+  const sizes = new Set(listSizes(last).map(roundSize))
+  return isSameSize(last.size, line.size) || listSizes(line).some(size => sizes.has(roundSize(size)))
 }

@@ -5,6 +5,7 @@ import { getLines } from './build-lines.ts'
 
 /** The share of the page's height, at its top and at its bottom. */
 const MARGIN = 0.15
+const ANY_NUMBER = '(any number)'
 const RE_ROMAN = /^(?=.)x{0,3}(?:ix|iv|v?i{0,3})$/
 const RE_PAGE_NUMBER = /^(?:(?:page|seite|p\.) |[-–] )?(\d{1,4})(?: ?(?:\/|\p{L}{2,3}) ?\d{1,4}| [-–])?$/iu
 const RE_CONTENTS_ENTRY = /(?:\. ?){4}(\d{1,4}|[ivx]{1,6})$/
@@ -27,7 +28,8 @@ function listKeys(line: Line, bodySize: number): string[] {
   const row = Math.round(line.baseline / 4)
   const keys = [`${row} text ${line.text}`]
   // "Exercise 2" may be the heading of page 2.
-  if (line.size > bodySize * 1.1 && /\p{L}/u.test(line.text) && !RE_PAGE_NUMBER.test(line.text)) return keys
+  if (line.size > bodySize * 1.1 && !line.hasGap && /\p{L}/u.test(line.text) && !RE_PAGE_NUMBER.test(line.text))
+    return keys
 
   // A page number is a fixed distance from the page's position in the file.
   const pattern = line.text.replaceAll(/\d+/g, '#')
@@ -39,7 +41,7 @@ function listKeys(line: Line, bodySize: number): string[] {
   const isFirstApart = !second || second.left - first!.right > line.size * 2
   const ends = [isFirstApart ? first : undefined, isFirstApart || line.hasGap ? line.runs.at(-1) : undefined]
   const texts = [line.text, ...ends.map(run => run?.text.trim() ?? '')]
-  if (texts.some(text => RE_PAGE_NUMBER.test(text) || RE_ROMAN.test(text))) keys.push(`${row} number`)
+  if (texts.some(text => RE_PAGE_NUMBER.test(text) || RE_ROMAN.test(text))) keys.push(`${row} ${ANY_NUMBER}`)
 
   return keys
 }
@@ -55,23 +57,34 @@ function isRunning(group: Line[], pageCount: number): boolean {
 const isPageNumber = (line: Line) => RE_PAGE_NUMBER.test(line.text)
 
 function findRunningLines(pages: TextPage[], bodySize: number, isSlides: boolean): Line[] {
-  const candidates = pages.flatMap(page => [
-    ...listMarginLines(getLines(page), line => line.baseline - line.size, page.height),
-    ...listMarginLines(getLines(page), line => page.height - line.baseline, page.height),
-  ])
-  const keyed = candidates.flatMap(line => listKeys(line, bodySize).map(key => ({ key, line })))
-  const groups = [...Map.groupBy(keyed, ({ key }) => key).values()].map(group => group.map(({ line }) => line))
+  const candidates = new Set(
+    pages.flatMap(page => [
+      ...listMarginLines(getLines(page), line => line.baseline - line.size, page.height),
+      ...listMarginLines(getLines(page), line => page.height - line.baseline, page.height),
+    ]),
+  )
+  const keyed = pages.flatMap(getLines).flatMap(line => listKeys(line, bodySize).map(key => ({ key, line })))
 
-  const repeated = groups.flatMap(group => {
-    if (!isRunning(group, pages.length)) return []
+  const repeated = [...Map.groupBy(keyed, ({ key }) => key)].flatMap(([key, members]) => {
+    const lines = members.map(({ line }) => line)
+    const setApart = lines.filter(line => candidates.has(line))
+    if (!isRunning(setApart, pages.length)) return []
+
+    // On some pages, the text comes close to a header.
+    const group = key.endsWith(ANY_NUMBER) ? setApart : lines
     // Consecutive slides often repeat their title or text.
     if (isSlides) return group.filter(line => line.size < bodySize * 0.9 || isPageNumber(line))
-    // A large header is also the title.
-    return group[0]!.size > bodySize * 1.1 && !isPageNumber(group[0]!) ? group.slice(1) : group
+    return isTitle(group[0]!, pages[0]!, bodySize) ? group.slice(1) : group
   })
-  const ownNumbers = candidates.filter(line => Number(RE_PAGE_NUMBER.exec(line.text)?.[1]) === line.page)
+  const ownNumbers = [...candidates].filter(line => Number(RE_PAGE_NUMBER.exec(line.text)?.[1]) === line.page)
 
   return [...repeated, ...ownNumbers]
+}
+
+/** A header may be the only place that has the title. */
+function isTitle(header: Line, firstPage: TextPage, bodySize: number): boolean {
+  const isLargest = getLines(firstPage).every(line => line.size <= header.size)
+  return header.page === firstPage.number && isLargest && header.size > bodySize * 1.1 && !isPageNumber(header)
 }
 
 function findContents(page: TextPage): Line[] {

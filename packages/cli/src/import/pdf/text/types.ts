@@ -65,3 +65,16 @@ export interface Typography {
   /** The distance between the baselines of a wrapped paragraph. */
   getLeading: (size: number) => number
 }
+
+export interface Bookmark {
+  title: string
+  depth: number
+  page: number
+}
+
+/** What a PDF says about itself. No page shows it, so it only guides decisions and is never imported. */
+export interface PdfHints {
+  bookmarks: Bookmark[]
+  /** It was made by a program that hyphenates by default. */
+  isHyphenated?: boolean
+}

@@ -23,12 +23,16 @@ function collectWholeWords(rows: TextLine[]): Set<string> {
 /**
  * Creates a function that decides whether a line-end hyphen stays: `enslave-` + `ment` drops it, `rice-` + `growing`
  * keeps it. The function returns the first half, or undefined if the line doesn't end inside a word.
+ * @param hasHyphenation the text is known to be set with hyphenation
  */
-export function createDehyphenator(rows: TextLine[]): (row: TextLine, next: TextLine) => string | undefined {
+export function createDehyphenator(
+  rows: TextLine[],
+  hasHyphenation = false,
+): (row: TextLine, next: TextLine) => string | undefined {
   const cut = rows.filter(({ text }) => RE_HYPHEN.test(text))
   const known = cut.length > 0 ? collectWholeWords(rows) : new Set()
   // Text set without hyphenation has few lines that end in a hyphen.
-  const isHyphenated = cut.length >= 3 && cut.length >= rows.length * 0.03
+  const isHyphenated = hasHyphenation || (cut.length >= 3 && cut.length >= rows.length * 0.03)
   return (row, next) => {
     const half = row.text.split(' ').at(-1)!
     const [rest = ''] = next.text.split(' ')

@@ -1,5 +1,5 @@
 import type { PDFDocumentProxy } from 'pdfjs-dist'
-import type { Bookmark } from './text/find-headings.ts'
+import type { Bookmark, PdfHints } from './text/types.ts'
 
 interface OutlineItem {
   title: string
@@ -19,8 +19,7 @@ async function findPage(pdf: PDFDocumentProxy, { dest }: OutlineItem): Promise<n
   }
 }
 
-/** No page shows the bookmarks, so they only confirm headings and are never imported. */
-export async function readBookmarks(pdf: PDFDocumentProxy): Promise<Bookmark[]> {
+async function readBookmarks(pdf: PDFDocumentProxy): Promise<Bookmark[]> {
   const bookmarks: Bookmark[] = []
 
   async function visit(items: OutlineItem[], depth: number): Promise<void> {
@@ -33,4 +32,11 @@ export async function readBookmarks(pdf: PDFDocumentProxy): Promise<Bookmark[]> 
 
   await visit((await pdf.getOutline()) ?? [], 1)
   return bookmarks
+}
+
+export async function readHints(pdf: PDFDocumentProxy): Promise<PdfHints> {
+  const { info } = await pdf.getMetadata()
+  const { Creator, Producer } = info as Record<string, string | undefined>
+
+  return { bookmarks: await readBookmarks(pdf), isHyphenated: /TeX|dvi/.test(`${Creator} ${Producer}`) }
 }

@@ -1,11 +1,11 @@
 /** Puts a slide's content in reading order, with its columns and clicks. */
-import type { RootContent } from 'mdast'
+import type { Image, RootContent } from 'mdast'
 import type { Box } from '../../pptx/types.ts'
 import type { Figure } from './figures/types.ts'
 import { groupAdjacent } from '../office/spans-to-markdown.ts'
 
 /** A figure is drawn once all slides are read. */
-export type SlideBlock = RootContent | { type: 'figure'; figure: Figure }
+export type SlideBlock = RootContent | { type: 'figure'; figure: Figure } | { type: 'picture'; image: Image; box: Box }
 
 /** What appears on one click. */
 export interface Step {
@@ -75,10 +75,32 @@ function arrangeRow(row: SlideItem[]): SlideItem[] {
   ]
 }
 
+/** Joins a list whose items each take a click, if nothing else on the slide could be mistaken for it. */
+function joinIncrementalList(item: SlideItem, items: SlideItem[]): SlideItem {
+  const blocks = item.steps.flatMap(({ blocks }) => blocks)
+  const lists = blocks.filter(block => block.type === 'list')
+  const [first] = lists
+  const isAlone = items.every(other => other === item || (other.isImage && getFirstClick(other) === 0))
+  const isItemByItem = lists.every(({ children, ordered }) => children.length === 1 && ordered === first?.ordered)
+  const isOnlyList = lists.length === blocks.length && lists.length === item.steps.length
+  if (!first || lists.length < 2 || !isAlone || !isItemByItem || !isOnlyList) return item
+
+  const list = { ...first, children: lists.flatMap(({ children }) => children) }
+  return { ...item, steps: [{ click: 0, blocks: [createRaw('<!-- slide: incremental -->'), list] }] }
+}
+
+/** The layouts place an image before text or after it, but not in the middle. */
+function moveImagesLast(items: SlideItem[]): SlideItem[] {
+  const isAboveAll = ({ box }: SlideItem) =>
+    items.every(other => other.isImage || other.box.y >= box.y + box.height - TOLERANCE)
+  if (items.filter(({ isImage }) => isImage).every(isAboveAll)) return items
+
+  return items.toSorted((a, b) => Number(a.isImage) - Number(b.isImage))
+}
+
 export function arrangeItems(items: SlideItem[]): SlideBlock[] {
-  const ordered = splitRows(items)
-    .flatMap(arrangeRow)
-    .toSorted((a, b) => getFirstClick(a) - getFirstClick(b))
+  const rows = splitRows(items.map(item => joinIncrementalList(item, items)))
+  const ordered = moveImagesLast(rows.flatMap(arrangeRow)).toSorted((a, b) => getFirstClick(a) - getFirstClick(b))
 
   // Nothing can appear before what is above it.
   let latest = 0

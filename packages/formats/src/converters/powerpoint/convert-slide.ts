@@ -43,18 +43,23 @@ const OMISSIONS: Partial<Record<ShapeKind, string>> = {
   ink: 'ink',
 }
 
-function findTitle({ shapes, presentation }: SourceSlide): SourceShape | undefined {
-  const texts = shapes.filter(({ text, placeholder = '' }) => text && !FOOTER_TYPES.includes(placeholder))
+const isFooter = ({ placeholder = '' }: SourceShape) => FOOTER_TYPES.includes(placeholder)
+
+/** Without a title placeholder, takes the first slide's largest text, or another slide's topmost. */
+function findTitle(slide: SourceSlide): SourceShape | undefined {
+  const texts = slide.shapes.filter(shape => shape.text && !isFooter(shape))
   const title = texts.find(({ placeholder }) => placeholder === 'title' || placeholder === 'ctrTitle')
   if (title) return title
 
-  const isHeading = ({ kind, text, textBox }: SourceShape) =>
-    (kind === 'text' || kind === 'shape') &&
-    text.length <= MAX_TITLE_LENGTH &&
-    !text.includes('\n') &&
-    (texts.length === 1 || (textBox?.y ?? Infinity) < TITLE_BAND * presentation.box.height)
-  const [topmost] = texts.toSorted((a, b) => (a.textBox ?? a.box).y - (b.textBox ?? b.box).y)
-  return topmost && isHeading(topmost) ? topmost : undefined
+  const getTop = ({ textBox, box }: SourceShape) => (textBox ?? box).y
+  const getSize = (shape: SourceShape) => readShapeParagraphs(shape, slide)[0]?.size ?? 0
+  const isFirst = slide.number === 1
+  const [best] = texts.toSorted((a, b) => (isFirst ? getSize(b) - getSize(a) : 0) || getTop(a) - getTop(b))
+  if (!best || !['text', 'shape'].includes(best.kind) || best.text.length > MAX_TITLE_LENGTH) return undefined
+
+  const isAtTop = getTop(best) < TITLE_BAND * slide.presentation.box.height
+  const isOneLine = !best.text.includes('\n') && (isAtTop || slide.shapes.length === 1)
+  return isOneLine || (isFirst && !best.placeholder) ? best : undefined
 }
 
 function convertTitle(shape: SourceShape | undefined, context: SlideContext): PhrasingContent[] {
@@ -93,10 +98,10 @@ async function convertShape(shape: SourceShape, context: SlideContext): Promise<
 
   if (kind === 'picture' || kind === 'media') {
     const image = await convertPicture(findChild(element, 'blipFill', 'a:blip'), box, slide, context)
-    const blocks: SlideBlock[] = image
-      ? [{ type: 'paragraph', children: [{ ...image, alt: readAltText(element) }] }]
-      : []
-    return image ? [{ box, isImage: true, steps: [{ click, blocks }] }] : []
+    if (!image) return []
+
+    const picture: SlideBlock = { type: 'picture', image: { ...image, alt: readAltText(element) }, box }
+    return [{ box, isImage: true, steps: [{ click, blocks: [picture] }] }]
   }
   if (!shape.text) return []
   if (kind === 'table') return [{ box, isImage: false, steps: [{ click, blocks: [convertTable(shape, context)] }] }]
@@ -146,7 +151,6 @@ function reportOmissions({ slide, animations, report }: SlideContext): void {
 export async function convertSlide(slide: SourceSlide, services: SlideServices): Promise<ConvertedSlide> {
   const animations = readAnimations(slide)
   const context: SlideContext = { ...services, slide, animations }
-  const isFooter = ({ placeholder = '' }: SourceShape) => FOOTER_TYPES.includes(placeholder)
   const doubtful = removeInvisible(slide, animations, services).filter(({ shape }) => !isFooter(shape))
   const unsure = extractParagraphs(
     doubtful.filter(({ isOnlyCovered }) => !isOnlyCovered),

@@ -12,7 +12,16 @@ import { isColourful } from '../colours.ts'
 import { decodeSymbols } from '../office/decode-symbol-fonts.ts'
 import { convertFormula } from '../office/formulas.ts'
 import { readFillColor } from '../office/read-colors.ts'
-import { getSpanText, groupAdjacent, isBlank, markColours, markGaps, toPhrasing } from '../office/spans-to-markdown.ts'
+import {
+  getSpanText,
+  groupAdjacent,
+  hasWords,
+  isBlank,
+  markColours,
+  markGaps,
+  removeMarks,
+  toPhrasing,
+} from '../office/spans-to-markdown.ts'
 import { findChild, findDescendants, getAttribute, getChildren, getName } from '../office/xml.ts'
 import { buildLists, joinCodeLines } from '../word/lists.ts'
 import { readThemeFont } from './read-frames.ts'
@@ -33,10 +42,11 @@ export interface Line extends WordParagraph {
 
 const RE_MONOSPACE = /courier|consolas|\bmono\b|menlo|monaco|lucida console|\bcode\b/i
 const RE_CODE_LINE = /[{}]\s*$|\)\s*;\s*$|^\s*(?:#include|def \w+\(|\/\/)/
+const RE_SENTENCE = /^\s*\p{Lu}[\p{L},’]*(?: \S+)? \p{Ll}+,? \p{Ll}+ \p{Ll}+[ .]/u
 const RE_NUMBERING = /^(alpha|roman)?(Lc|Uc)?.*?(ParenBoth|ParenR)?$/
 const TWIPS_PER_LEVEL = 720
 
-function readMarks({ sources }: TextRun): Mark[] {
+function readMarks({ sources }: TextRun, { colors }: SourceSlide): Mark[] {
   // What a whole placeholder inherits is its design, not emphasis.
   const own = sources[0]?.localName === 'rPr' ? sources[0] : undefined
   const baseline = Number.parseFloat(own?.getAttribute('baseline') ?? '')
@@ -45,7 +55,7 @@ function readMarks({ sources }: TextRun): Mark[] {
     em: readFlag(own, 'i'),
     u: (own?.getAttribute('u') || 'none') !== 'none',
     del: (readInherited(sources, 'strike') ?? 'noStrike') !== 'noStrike',
-    mark: findChild(own, 'a:highlight') && !findChild(own, 'a:highlight', 'a:schemeClr'),
+    mark: isColourful(readFillColor(findChild(own, 'a:highlight'), colors)),
     sup: baseline > 0,
     sub: baseline < 0,
   }
@@ -54,7 +64,7 @@ function readMarks({ sources }: TextRun): Mark[] {
 
 function convertFormulas(wrapper: Element, isAlone: boolean, warnings: WarningSink): PhrasingContent[] {
   const formulas = getName(wrapper) === 'm:oMath' ? [wrapper] : findDescendants(wrapper, ['m:oMath'])
-  return formulas.flatMap(formula => {
+  return formulas.flatMap((formula): PhrasingContent[] => {
     // PowerPoint stores italic letters as such, and TeX makes them italic itself.
     const plain = convertFormula(formula, warnings).replaceAll(
       /[\u210E\u{1D434}-\u{1D467}\u{1D6E2}-\u{1D714}]/gu,
@@ -65,7 +75,13 @@ function convertFormulas(wrapper: Element, isAlone: boolean, warnings: WarningSi
       .replace(/^(?:\\? )+/, '')
       .replace(/(?<![\\ ])(?:\\? )+$/, '')
     const delimiter = isAlone && formulas.length === 1 ? '$$' : '$'
-    return tex ? [{ type: 'html', value: delimiter + tex + delimiter }] : []
+
+    // A space that was typed inside the formula separates it from the text.
+    const typed = formula.textContent ?? ''
+    const createSpace = (edge: RegExp) => (edge.test(typed) ? [createText(' ')] : [])
+    return tex
+      ? [...createSpace(/^\s/), { type: 'html', value: delimiter + tex + delimiter }, ...createSpace(/\s$/)]
+      : []
   })
 }
 
@@ -90,7 +106,7 @@ function convertRun(run: TextRun, { runs }: SourceParagraph, { slide, report }: 
   return [
     {
       node: createText(decodeSymbols(symbols, font, warnings).replaceAll(/[\n\r\v]|_x000B_/g, ' ')),
-      marks: readMarks(run),
+      marks: readMarks(run, slide),
       size: run.size,
       isCode: RE_MONOSPACE.test(font) && !RE_MONOSPACE.test(readThemeFont(slide)),
       link: link && (getTarget(slide, getAttribute(link, 'r:id')?.value) ?? ''),
@@ -99,7 +115,7 @@ function convertRun(run: TextRun, { runs }: SourceParagraph, { slide, report }: 
   ]
 }
 
-export function convertRuns(paragraph: SourceParagraph, context: TextContext): Span[] {
+function convertRuns(paragraph: SourceParagraph, context: TextContext): Span[] {
   return paragraph.runs.flatMap(run => convertRun(run, paragraph, context))
 }
 
@@ -135,16 +151,26 @@ export function readLines(paragraphs: SourceParagraph[], context: TextContext): 
     return { ...marker, label: /^wingdings$/i.test(font) ? '•' : bullet.getAttribute('char') || '•' }
   }
 
+  const spansByParagraph = paragraphs.map(paragraph => convertRuns(paragraph, context))
+  const words = spansByParagraph.flat().filter(hasWords)
+  const isAllBold = paragraphs.length > 1 && words.every(({ marks }) => marks.includes('strong'))
+
   return paragraphs.map((paragraph, index): Line => {
-    const spans = convertRuns(paragraph, context)
+    const spans = removeMarks(spansByParagraph[index] ?? [], isAllBold ? ['strong'] : [])
     const isEmpty = spans.every(isBlank)
-    const isCode = !isEmpty && spans.every(span => span.isCode || isBlank(span))
+    const marker = isEmpty ? undefined : readMarker(paragraph)
+
+    // A whole sentence or list item in a monospace font is a matter of taste.
+    const isMonospace = !isEmpty && spans.every(span => span.isCode || isBlank(span))
+    const isCode = isMonospace && !marker && !RE_SENTENCE.test(spans.map(getSpanText).join(''))
+    const prose = spans.map(span => ({ ...span, isCode: span.isCode && !isMonospace }))
+
     return {
       type: 'word-paragraph',
       role: isCode ? 'code' : 'text',
       level: 0,
-      spans: isCode ? spans : markColours(markGaps(spans)),
-      marker: isEmpty ? undefined : readMarker(paragraph),
+      spans: isCode ? spans : markColours(markGaps(prose)),
+      marker,
       indent: paragraph.level * TWIPS_PER_LEVEL,
       index,
     }

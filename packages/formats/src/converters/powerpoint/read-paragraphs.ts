@@ -15,6 +15,8 @@ export interface TextRun {
   size: number
   /** Its `a:rPr`, then the defaults in order of priority. */
   sources: Element[]
+  /** A formula's own runs, each of which has a colour. */
+  parts: TextRun[]
 }
 
 export interface SourceParagraph {
@@ -73,11 +75,14 @@ export function readParagraphs(
     const defaults = levels.map(source => findChild(source, 'a:defRPr')).toSpliced(1, 0, style)
     const readSize = (own: Element | undefined) => Number(readInherited([own, ...defaults], 'sz') ?? DEFAULT_SIZE) / 100
 
-    const runs = listRuns(element).map(run => {
-      const [own] = findDescendants(findDescendants(run, ['m:r'])[0] ?? run, ['a:rPr'])
+    function readRun(run: Element): TextRun {
+      const [own] = findDescendants(run, ['a:rPr'])
       const sources = [own, ...defaults].filter(source => source !== undefined)
-      return { element: run, text: readRunText(run), size: readSize(own), sources }
-    })
+      const parts = findDescendants(run, ['m:r']).map(readRun)
+      return { element: run, text: readRunText(run), size: readSize(own), sources, parts }
+    }
+
+    const runs = listRuns(element).map(readRun)
     const size = runs.reduce((largest, run) => Math.max(largest, run.size), 0)
 
     return {

@@ -196,19 +196,19 @@ export function removeInvisible(
 
       for (const run of paragraph.runs.filter(({ text }) => text.trim())) {
         const samples = pointsByRun.map(points => points.get(run) ?? [])
-        const verdict = judgeRun(
-          run,
-          samples.map(list => list.map(({ point }) => point)),
-          surroundings,
-        )
-        if (verdict.cause) {
+        const points = samples.map(list => list.map(({ point }) => point))
+        const verdicts = (run.parts.length > 0 ? run.parts : [run]).flatMap(part => {
+          const verdict = judgeRun(part, points, surroundings)
+          if (!verdict.cause) return verdict
+
           services.report(verdict.cause)
-          removeRuns([run])
-          continue
-        }
-        isDoubtful ||= verdict.isDoubtful
-        coveredBy.push(...verdict.coveredBy)
-        samples[0]?.forEach(sample => shown.push(sample))
+          removeRuns([part])
+          return []
+        })
+
+        isDoubtful ||= verdicts.some(verdict => verdict.isDoubtful)
+        coveredBy.push(...verdicts.flatMap(verdict => verdict.coveredBy))
+        if (verdicts.length > 0) samples[0]?.forEach(sample => shown.push(sample))
       }
 
       paragraph.runs = paragraph.runs.filter(({ element }) => element.parentNode)

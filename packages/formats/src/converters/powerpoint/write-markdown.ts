@@ -9,8 +9,12 @@ import { groupAdjacent } from '../office/spans-to-markdown.ts'
 import { formatFrontmatter, serializeImported } from '../serialize-markdown.ts'
 import { createRaw } from './arrange-items.ts'
 
+type RenderedFigures = Map<Figure, Paragraph[]>
+
 const MAX_SUBTITLE_LENGTH = 250
 const MAX_IMAGES_IN_ROW = 4
+/** A wider image would be too small to read beside another. */
+const MAX_ASPECT_IN_ROW = 2.5
 
 const isImage = (block: RootContent): block is Paragraph =>
   block.type === 'paragraph' && block.children[0]?.type === 'image'
@@ -19,11 +23,23 @@ export function listFigures(slides: ConvertedSlide[]): Figure[] {
   return slides.flatMap(({ body }) => body.flatMap(block => (block.type === 'figure' ? block.figure : [])))
 }
 
-/** Images on one line share a slide. */
-function joinImages(blocks: RootContent[]): RootContent[] {
-  return groupAdjacent(blocks, isImage).flatMap(({ key, items }): RootContent[] => {
-    if (!key || items.length > MAX_IMAGES_IN_ROW) return items
-    const images = items.filter(isImage).flatMap(({ children }) => [createText(' '), ...children])
+function resolveBlock(block: SlideBlock, figures: RenderedFigures): RootContent[] {
+  if (block.type === 'figure') return figures.get(block.figure) ?? []
+  return [block.type === 'picture' ? { type: 'paragraph', children: [block.image] } : block]
+}
+
+function fitsInRow(block: SlideBlock): boolean {
+  const box = block.type === 'figure' ? block.figure.box : block.type === 'picture' && block.box
+  return box && box.width <= MAX_ASPECT_IN_ROW * box.height
+}
+
+/** Puts adjacent images on one line, so that they share a slide. */
+function resolveBody(body: SlideBlock[], figures: RenderedFigures): RootContent[] {
+  return groupAdjacent(body, fitsInRow).flatMap(({ key, items }): RootContent[] => {
+    const blocks = items.flatMap(block => resolveBlock(block, figures))
+    if (!key || blocks.length > MAX_IMAGES_IN_ROW || !blocks.every(isImage)) return blocks
+
+    const images = blocks.flatMap(({ children }) => [createText(' '), ...children])
     return [{ type: 'paragraph', children: images.slice(1) }]
   })
 }
@@ -34,7 +50,7 @@ function writeSection({ title, layout, isHidden, privateBlocks }: ConvertedSlide
     { type: 'heading', depth: 2, children: title },
     ...(isHidden ? [createRaw('<!-- slide: hide -->')] : []),
     ...(isDivider ? [createRaw('<!-- slide: layout section -->')] : []),
-    ...joinImages(body),
+    ...body,
     ...privateBlocks,
   ])
 }
@@ -55,12 +71,16 @@ function readCover({ title, layout }: ConvertedSlide, body: RootContent[]) {
 
 export function writeMarkdown(
   slides: ConvertedSlide[],
-  figures: Map<Figure, Paragraph[]>,
+  figures: RenderedFigures,
   report: ImportTarget['reportOmission'],
 ): string {
-  const resolve = (block: SlideBlock) => (block.type === 'figure' ? (figures.get(block.figure) ?? []) : [block])
   const first = slides.find(({ isHidden }) => !isHidden)
-  const cover = first && readCover(first, first.body.flatMap(resolve))
+  const cover =
+    first &&
+    readCover(
+      first,
+      first.body.flatMap(block => resolveBlock(block, figures)),
+    )
   const [image, ...otherImages] = cover?.images.map(({ children }) => children[0]) ?? []
   if (first && otherImages.length > 0) report('further pictures on the cover', first.number)
 
@@ -73,7 +93,7 @@ export function writeMarkdown(
   const coverNotes = first && cover ? serializeImported(first.privateBlocks) : ''
   const sections = slides
     .filter(slide => !cover || slide !== first)
-    .map(slide => writeSection(slide, slide.body.flatMap(resolve)))
+    .map(slide => writeSection(slide, resolveBody(slide.body, figures)))
 
   return frontmatter + [coverNotes, ...sections].filter(Boolean).join('\n')
 }

@@ -32,7 +32,7 @@ jobs:
       - uses: azure/setup-kubectl@v5
         with:
           version: v1.34.3
-      - run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends etcd-server etcd-client pandoc
+      - run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends etcd-server etcd-client pandoc libreoffice-impress
       - run: .ci/run ${{ matrix.script }}
 
   platforms:

@@ -2,6 +2,7 @@ import type { Problem } from '../log/format-problems.ts'
 import type { ListEntry } from './parse-lesson-list.ts'
 import { basename, dirname, join, relative, resolve, sep } from 'node:path'
 import { ArticleError, splitFrontMatter } from '#compiler'
+import { assertCanBeArticle } from '../import/suggest-import.ts'
 import { ignoreInvalid, readForSearch, readText } from './course-file.ts'
 import { isIndex, parseLessonName } from './lesson-name.ts'
 import { listDocuments, listFolders } from './list-documents.ts'
@@ -32,7 +33,11 @@ async function readList(index: string): Promise<LessonList | undefined> {
   const { line, entries } = parsed
   if (!entries) {
     // Invalid front matter throws a more precise error.
-    splitFrontMatter(text, index)
+    const { data } = splitFrontMatter(text, index)
+    for (const name of [data?.lessons].flat()) {
+      if (typeof name === 'string') assertCanBeArticle(join(dirname(index), name))
+    }
+
     const fix = 'Between the --- lines, write "lessons:" and then one file per line, such as "  - 01-intro.md"'
     throw new ArticleError(index, line, `the list of lessons is malformed. ${fix}`, 'lesson-list')
   }

@@ -4,7 +4,7 @@ import { decodeArticle } from '#compiler/inputs'
 import { ArticleError } from '#compiler/utils'
 import migrations from '#extension/migrations'
 import { isImported } from '#formats/files'
-import { suggestImport } from '../import/suggest-import.ts'
+import { assertCanBeArticle } from '../import/suggest-import.ts'
 
 export interface ArticleSource {
   /** The article as Markdown. */
@@ -33,8 +33,7 @@ export async function readBytes(path: string, file: string): Promise<Uint8Array>
  * @param file its name in diagnostics
  */
 export async function readSource(path: string, file: string): Promise<ArticleSource> {
-  const advice = suggestImport(file)
-  if (advice) throw new ArticleError(file, 1, `this file is not an article. ${advice}`)
+  assertCanBeArticle(file)
 
   const bytes = await readBytes(path, file)
   if (isImported(file)) return (await import('../import/import-document.ts')).importDocument(file, bytes, path)

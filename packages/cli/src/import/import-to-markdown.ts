@@ -5,8 +5,7 @@ import { Buffer } from 'node:buffer'
 import { readdir, readFile } from 'node:fs/promises'
 import { basename, dirname } from 'node:path'
 import { UserError } from '#base/errors'
-import { MAX_ARTICLE_BYTES } from '#compiler/inputs'
-import { ArticleError } from '#compiler/utils'
+import { ArticleError, MAX_ARTICLE_BYTES, splitArticle } from '#compiler'
 import { RE_URL } from '../define-subcommand.ts'
 import { withProgress, yieldToProgress } from '../log/progress.ts'
 import { withTemporaryFolder } from '../safe-write/temporary-folder.ts'
@@ -69,8 +68,6 @@ async function readMarkdown(
 
 /** An article that can't be split is still written, since the author can only fix it there. */
 async function splitIfTooLong(markdown: string, format: ImportFormat, setStatus: SetStatus): Promise<string[]> {
-  const { splitArticle } = await import('#compiler')
-
   async function onProgress(share: number): Promise<void> {
     setStatus(`splitting, ${Math.round(share * 100)}%`)
     await yieldToProgress()

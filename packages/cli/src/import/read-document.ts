@@ -9,8 +9,10 @@ import { splitHiddenText } from '#compiler'
 import { parseCached, reportInlineLimits } from '#compiler/source'
 import { applyEdits, decodeText, isRemoteUrl } from '#compiler/utils'
 import { COVERED_COMMENT } from '#formats/documents'
+import { stripImageMetadata } from '#formats/images'
 import { createImageLookup } from '../deck/image-lookup.ts'
 import { yieldToProgress } from '../log/progress.ts'
+import { createRetryQueue } from '../remote-images/retry-queue.ts'
 import { findImageUrls } from './find-image-urls.ts'
 import { convertDocument } from './import-document.ts'
 
@@ -34,8 +36,6 @@ function copyImage(url: string, images: ImageFiles, target: ImportTarget): strin
 /** As in other commands, an image in private text is never requested. */
 async function createDownloader(markdown: string, file: string, target: ImportTarget) {
   const { fetchImage } = await import('../remote-images/download-image.ts')
-  const { createRetryQueue } = await import('../remote-images/retry-queue.ts')
-  const { stripImageMetadata } = await import('#formats/images')
   const withRetries = createRetryQueue()
   const hiddenText = splitHiddenText(markdown, file)
     .hiddenLines.map(({ text }) => text)

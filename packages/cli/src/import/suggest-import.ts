@@ -1,4 +1,5 @@
 /** Tells how to use a file or URL that isn't an article. Every command loads this, so it must import no reader. */
+import { ArticleError } from '#compiler/utils'
 import { needsImport } from '#formats/files'
 import { quoteArgument } from '../format-shell-command.ts'
 
@@ -18,4 +19,10 @@ export function suggestImport(path: string): string | undefined {
 
   const format = suggestFormat(path)
   return format && `Save it as ${format}, and convert that with "podium import"`
+}
+
+/** @throws {ArticleError} if only `podium import` can read the file */
+export function assertCanBeArticle(file: string): void {
+  const advice = suggestImport(file)
+  if (advice) throw new ArticleError(file, 1, `this file is not an article. ${advice}`)
 }

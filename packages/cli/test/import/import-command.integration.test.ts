@@ -7,10 +7,11 @@ import { resolveProjectPath } from '#base/paths'
 import { createNotebook, hasPandoc } from '../../../formats/test/converters/helpers.ts'
 import { loadCommand } from '../../src/command-list.ts'
 import { compileArticle } from '../../src/deck/compile.ts'
+import { listTransitiveImports } from '../../src/evaluate/list-imports.ts'
 import { planOutput, writeOutput } from '../../src/import/import-output.ts'
 import { importToMarkdown } from '../../src/import/import-to-markdown.ts'
 import { reportImport } from '../../src/import/report-import.ts'
-import { createProject, readProject } from '../run-podium.ts'
+import { createProject, readProject, runPodium, SOURCE_CLI } from '../run-podium.ts'
 
 const PNG = readFileSync(resolveProjectPath('tests/fixtures/articles/red.png'))
 const WORD = readFileSync(resolveProjectPath('tests/fixtures/word/private.docx'))
@@ -182,6 +183,25 @@ describe('podium import', () => {
 
     expect(readSummary()).toContain('  - slides 2-4, 9: covered text\n  - slide 1: a video\n  - comments\n')
     expect(readSummary()).toMatch(/present \.\/-a\.md$/)
+  })
+
+  it.each(['export a.pdf', 'check .'])('is suggested by "podium %s"', command => {
+    const folder = createProject({ 'a.pdf': '%PDF-1.7', 'index.md': '---\nlessons: [a.pdf]\n---\n\n# Course' })
+
+    expect(runPodium(command, folder)).toMatchObject({
+      status: 1,
+      stderr: expect.stringContaining('podium import a.pdf'),
+    })
+  })
+
+  it('loads each reader on demand', () => {
+    const commands = resolveProjectPath('packages/cli/src/commands')
+    const entries = readdirSync(commands).map(name => join(commands, name))
+
+    const loaded = listTransitiveImports([SOURCE_CLI, ...entries], { skipDynamic: true })
+
+    expect(loaded).toContain(resolveProjectPath('packages/cli/src/import/import-to-markdown.ts'))
+    expect(loaded.filter(file => /(?:import|converters)[\\/](?:pdf|web|powerpoint)[\\/]/.test(file))).toEqual([])
   })
 
   it.each(['a.pptx', 'a.HTML', 'https://example.org/post'])('is suggested for "podium %s"', async name => {

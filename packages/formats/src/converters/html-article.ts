@@ -7,10 +7,9 @@ import { createText } from '#compiler/source'
 import { isLocalPath } from '#compiler/utils'
 import { RE_FORMULA_MARK, RE_MARK, UNKNOWN_MARK } from './html-marks.ts'
 import { convertTable, flattenBlocks } from './html-tables.ts'
-import { convertHtmlTree, parseHtmlFragment } from './html-to-mdast.ts'
+import { convertHtmlTree, createInlineHtml, parseHtmlFragment } from './html-to-mdast.ts'
 import { formatFrontmatter, serializeImported } from './serialize-markdown.ts'
 
-const RE_LANGUAGE = /(?:^|\s)(?:language|lang|highlight-source|sourceCode)[- ]([\w+#-]+)/
 const CONTAINERS = ['list', 'listItem', 'blockquote', 'footnoteDefinition']
 const HIDE_START: Html = { type: 'html', value: '<!-- slide: hide start -->' }
 const HIDE_END: Html = { type: 'html', value: '<!-- slide: hide end -->' }
@@ -22,21 +21,22 @@ function visitElements(node: HtmlNodes, visit: (element: Element, parent: Elemen
   }
 }
 
-/** A footnote is a list item to which a superscript links. */
+/** A footnote is a list item to which a superscript links, or a sidenote. */
 function markListedFootnotes(root: HtmlRoot): void {
   const items = new Map<unknown, Element>()
   visitElements(root, element => element.tagName === 'li' && items.set(`#${element.properties.id}`, element))
 
   const notes = new Map<Element, Element>()
   visitElements(root, (link, parent) => {
-    const item = link.tagName === 'a' && items.get(link.properties.href)
+    const isSidenote = link.tagName === 'span' && String(link.properties.className) === 'sidenote'
+    const item = isSidenote ? link : link.tagName === 'a' && items.get(link.properties.href)
     const isRaised = parent.tagName === 'sup' || (link.children[0] as Element | undefined)?.tagName === 'sup'
-    if (!item || !isRaised) return
+    if (!item || !(isRaised || isSidenote)) return
 
     const note = notes.get(item) ?? { ...item, tagName: 'note-text', properties: { label: notes.size + 1 } }
     notes.set(item, note)
+    Object.assign(item, { children: [] })
     Object.assign(link, { tagName: 'note-sign', properties: note.properties, children: [] })
-    Object.assign(item, { tagName: 'template', children: [] })
   })
   root.children = [...root.children, ...notes.values()]
 }
@@ -47,7 +47,7 @@ function formatTex({ tex, isDisplay }: Formula, isInTable: boolean): string {
     .replace(/\\.|%.*/g, match => (match.startsWith('%') ? '' : match))
     .replace(/(?<!\\)\$([^$]*)\$/g, String.raw`\($1\)`)
     .replace(/(?<!\\)\$|`/g, '')
-    .replace(/<(?=\S)|\{(?=[{#/])|\}(?=\})/g, '$& ')
+    .replace(/<(?=\S)|\{(?=[{#/])/g, '$& ')
     .replace(/\s+/g, ' ')
     .trim()
   if (isInTable) return `$${safe.replaceAll('\\|', '\\Vert ').replaceAll('|', '\\vert ').trim()}$`
@@ -57,7 +57,7 @@ function formatTex({ tex, isDisplay }: Formula, isInTable: boolean): string {
 function convertText({ inTable }: State, { value }: Text, formulas: Formula[]): PhrasingContent[] {
   return value.split(RE_FORMULA_MARK).map((part, index) => {
     const formula = index % 2 === 1 && formulas[Number(part)]
-    return formula ? { type: 'html', value: formatTex(formula, inTable) } : createText(part)
+    return formula ? createInlineHtml(formatTex(formula, inTable)) : createText(part)
   })
 }
 
@@ -83,9 +83,8 @@ function convertCode(state: State, pre: Element): RootContent {
   const code = defaultHandlers.pre(state, pre)
   if (state.inTable) return { type: 'inlineCode', value: code.value.replace(/\s+/g, ' ') }
 
-  const hints = [pre, ...pre.children].flatMap(node => (node.type === 'element' ? [node.properties] : []))
-  const classes = hints.flatMap(({ className, dataLang }) => (dataLang ? `lang-${dataLang}` : (className ?? [])))
-  return { ...code, lang: RE_LANGUAGE.exec(classes.join(' '))?.[1] }
+  const [language] = [pre, ...pre.children].flatMap(node => (node as Element).properties?.dataLang ?? [])
+  return { ...code, lang: /^[\w+#-]+$/.exec(String(language ?? ''))?.[0] }
 }
 
 /** An italic line below an image is its caption. */
@@ -100,6 +99,23 @@ const HANDLERS = {
   pre: convertCode,
   table: convertTable,
   figcaption: convertCaption,
+}
+
+/** Removes the lists and headings whose content was left out or moved, and rules that then separate nothing. */
+function removeEmptyBlocks(parent: Parents): void {
+  const children = (parent.children as Nodes[]).filter(node => {
+    if (!CONTAINERS.includes(node.type) && node.type !== 'heading' && node.type !== 'paragraph') return true
+
+    removeEmptyBlocks(node as Parents)
+    return (node as Parents).children.length > 0
+  })
+
+  const isText = ({ type }: Nodes) => type !== 'thematicBreak' && type !== 'footnoteDefinition'
+  const first = children.findIndex(isText)
+  const last = children.findLastIndex(isText)
+  Object.assign(parent, {
+    children: children.filter(({ type }, index) => type !== 'thematicBreak' || (index > first && index < last)),
+  })
 }
 
 /** Removes the marks from a block, and returns whether it had one for content that may be hidden. */
@@ -153,6 +169,7 @@ export function convertWebArticle(
     handlers: HANDLERS as Record<string, Handle>,
     nodeHandlers: { text: (state, text) => convertText(state, text as Text, formulas), comment: () => undefined },
   })
+  removeEmptyBlocks(tree)
   hideUnknownBlocks(tree)
   return formatFrontmatter(frontmatter) + serializeImported(tree.children)
 }

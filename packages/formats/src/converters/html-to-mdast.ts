@@ -9,6 +9,11 @@ import { toPlainText } from '#compiler/source'
 /** Without its tag, an exponent in one of these would merge with a base in the same format. */
 const FORMATTING = ['strong', 'emphasis', 'delete', 'inlineCode']
 
+/** Without `hName`, the converter takes HTML for a block, and ends the paragraph. */
+export function createInlineHtml(value: string): PhrasingContent {
+  return { type: 'html', value, data: { hName: 'span' } }
+}
+
 /**
  * Converts subscripts and superscripts to Unicode (H₂O, 10⁹). Text without a Unicode form, such as the "er" of "1er",
  * keeps its tag.
@@ -19,11 +24,10 @@ function convertScript(state: State, element: Element): PhrasingContent[] {
   const text = toPlainText({ type: tagName === 'sup' ? 'superscript' : 'subscript', children })
   if (children.some(({ type }) => type !== 'text' && !FORMATTING.includes(type))) return children
 
-  const createHtmlNode = (value: string): PhrasingContent => ({ type: 'html', value })
   const hasUnicodeForm = children.every(({ type }) => type === 'text') && !/^[\^_]/.test(text)
   return hasUnicodeForm
     ? [{ type: 'text', value: text }]
-    : [createHtmlNode(`<${tagName}>`), ...children, createHtmlNode(`</${tagName}>`)]
+    : [createInlineHtml(`<${tagName}>`), ...children, createInlineHtml(`</${tagName}>`)]
 }
 
 const getFootnoteLabel = ({ properties }: Element) => ({

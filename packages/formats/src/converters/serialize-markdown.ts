@@ -3,7 +3,7 @@ import type { Handle, Info, Options, State, Unsafe } from 'mdast-util-to-markdow
 import { toMarkdown } from 'mdast-util-to-markdown'
 import remarkGfm from 'remark-gfm'
 import { unified } from 'unified'
-import { hasMergedCells, separateNestedList } from '#compiler/source'
+import { hasMergedCells, RE_SPEAKER_LINE, separateNestedList } from '#compiler/source'
 /** Serializes imported content so that its text stays text in every Markdown dialect that the compiler reads. */
 import { serializeMergedTable } from './serialize-merged-table.ts'
 
@@ -25,6 +25,14 @@ const ENCODED = [...'$\\{^~%=+:@-?!/[]()<`']
 
 function serializeText(node: Text, _: Parents | undefined, state: State, info: Info): string {
   return state.safe(node.value, { ...info, encode: ENCODED })
+}
+
+/** Also escapes the colon of "Note:" and "Speaker notes:", which may follow the label's bold. */
+function serializePublicText(node: Text, parent: Parents | undefined, state: State, info: Info): string {
+  const text = serializeText(node, parent, state, info)
+  const isLabel =
+    RE_SPEAKER_LINE.test(text) || /^\s*notes?\s?:/i.test(text) || (info.before === '*' && /^\s?:/.test(text))
+  return isLabel ? text.replace(':', '\\:') : text
 }
 
 /** Uses the Markdown delimiter between spaces, where it is unambiguous, and otherwise the HTML element. */
@@ -50,7 +58,8 @@ function serializeHtml({ value }: Html, _: Parents | undefined, __: State, { bef
   return tex && isAmbiguous ? `$\`${tex}\`$` : value
 }
 
-export function serializeImported(children: RootContent[]): string {
+/** With `hasNoteLabels`, a line such as "Speaker notes:" starts the author's notes. */
+export function serializeImported(children: RootContent[], { hasNoteLabels = false } = {}): string {
   const gfm = unified().use(remarkGfm, { tablePipeAlign: false }).freeze().data('toMarkdownExtensions')
   const root: Root = {
     type: 'root',
@@ -64,7 +73,7 @@ export function serializeImported(children: RootContent[]): string {
     unsafe: DIALECT_SYNTAX,
     join: [separateNestedList],
     handlers: {
-      text: serializeText,
+      text: hasNoteLabels ? serializeText : serializePublicText,
       html: Object.assign(serializeHtml, { peek: ({ value }: Html) => value.charAt(0) }),
       break: () => '<br>',
       strong: createMarkHandler('strong', '**'),

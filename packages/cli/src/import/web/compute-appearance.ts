@@ -38,6 +38,7 @@ export const ROOT_APPEARANCE: Appearance = {
   variables: {},
 }
 
+const DARK_SCHEME = { colour: { hex: 'ffffff', alpha: 1 }, background: '121212' }
 const MAX_INVISIBLE_OPACITY = 0.05
 const MAX_INVISIBLE_FONT_SIZE = 3
 const OFF_SCREEN_PIXELS = 900
@@ -162,10 +163,12 @@ export function computeAppearance(element: Element, declared: Style, parent: App
       .map(([name, value]) => [name, substituteVariables(value, variables)]),
   )
 
-  const appearance = { ...parent, variables }
+  const isDark = element.localName === 'html' && /^(?:only )?dark/.test(style.get('color-scheme') ?? '')
+  const appearance = { ...parent, ...(isDark && DARK_SCHEME), variables }
   for (const [name, value] of style) applyDeclaration(appearance, name, value, parent)
   // The background is drawn only inside the letters.
-  if (style.get('background-clip') === 'text') appearance.colour = undefined
+  if (/(?:^| )text(?: |$)/.test(style.get('background-clip') ?? style.get('background') ?? ''))
+    appearance.colour = undefined
 
   const ownOpacity = toPixels(style.get('opacity') ?? /opacity\(([^()]*)/.exec(style.get('filter') ?? '')?.[1], 1)
   const opacity = parent.opacity * (Number.isNaN(ownOpacity) ? 1 : ownOpacity)

@@ -2,6 +2,7 @@
 import type { Options } from 'css-select'
 import type { Declaration, StyleRule } from './read-stylesheets.ts'
 import { compile } from 'css-select'
+import nthCheck from 'nth-check'
 import { parseStyleAttribute } from './read-stylesheets.ts'
 
 /** Values by property, with the winning one last. */
@@ -14,19 +15,26 @@ interface IndexedRule {
   order: number
 }
 
+/** Rules by the two keys of their selector. */
+type RuleIndex = Map<string, Map<string, IndexedRule[]>>
+
 const UNLAYERED_SPECIFICITY = 1e9
 const RE_ESCAPE = /\\(?:[\da-f]{1,6} ?|.)/gi
 const RE_ARGUMENTS = /\[[^[\]]*\]|\([^()]*\)/g
+const RE_ID_OR_CLASS = /[#.](?:[\w-]|\\\W)+(?=$|[#.:])/
+const RE_TAG = /^[a-z][\w-]*(?=$|[#.:])/i
 /** States that no element has when the page opens. css-select knows only `:hover`. */
 const RE_STATE = /(?<!\\):(?:focus(?:-within|-visible)?|target|popover-open)(?![\w-])/g
-/** Attributes that act as a style, by property. */
+/** Attributes that act as a style, and their properties. */
 const STYLE_ATTRIBUTES = {
-  'color': ['font[color]', 'color'],
-  'background-color': ['[bgcolor]', 'bgcolor'],
-  'display': ['svg [display]', 'display'],
-  'visibility': ['svg [visibility]', 'visibility'],
-  'opacity': ['svg [opacity]', 'opacity'],
-} as const
+  color: 'color',
+  text: 'color',
+  bgcolor: 'background-color',
+  display: 'display',
+  visibility: 'visibility',
+  opacity: 'opacity',
+}
+const STYLED_BY_ATTRIBUTES = 'font, body, table, tr, td, th, svg, svg *'
 
 function computeSpecificity(selector: string): number {
   const plain = selector
@@ -37,12 +45,21 @@ function computeSpecificity(selector: string): number {
   return count(/#/g) * 1e6 + count(/[.:]/g) * 1e3 + count(/(?:^|[\s(])[a-z]/gi)
 }
 
-/** Returns an ID, class or tag that every matching element has, so that no other element is tested. */
-function findKey(selector: string): string {
+/** Returns an ID, class or tag that a selector without combinators requires. */
+function findKey(compound = ''): string {
+  const [key = '*'] = RE_ID_OR_CLASS.exec(compound) ?? RE_TAG.exec(compound) ?? []
+  return key.replaceAll('\\', '').toLowerCase()
+}
+
+/** Returns a key of some ancestor, and one of the element itself. Only elements with both are tested. */
+function findKeys(selector: string): [scope: string, subject: string] {
   const plain = selector.replace(RE_ARGUMENTS, '').replace(RE_ARGUMENTS, '').replace(RE_ARGUMENTS, '')
-  const subject = plain.split(/(?<!\\) /).at(-1)!
-  const [key = '*'] = /[#.](?:[\w-]|\\\W)+(?=$|[#.:])/.exec(subject) ?? /^[a-z][\w-]*(?=$|[#.:])/i.exec(subject) ?? []
-  return /[()]|\\[\da-f]/i.test(plain) ? '*' : key.replaceAll('\\', '').toLowerCase()
+  if (/[()]|\\[\da-f]/i.test(plain)) return ['*', '*']
+
+  const compounds = plain.split(/(?<!\\) /)
+  const subject = compounds.pop()
+  const scope = /[+~]/.test(plain) ? undefined : compounds.findLast(compound => RE_ID_OR_CLASS.test(compound))
+  return [findKey(scope), findKey(subject)]
 }
 
 function listKeys(element: Element): string[] {
@@ -68,16 +85,37 @@ function createAdapter(): Options<Node, Element>['adapter'] {
   }
 }
 
-function indexRules(rules: StyleRule[]): Map<string, IndexedRule[]> {
-  const index = new Map<string, IndexedRule[]>()
+/** css-select counts the siblings again for each one, which takes minutes for a long table with striped rows. */
+function createPositionTest(
+  getGroup: (sibling: Element) => string,
+): (element: Element, formula?: string | null) => boolean {
+  const positions = new Map<Element, number>()
+
+  return (element, formula) => {
+    if (!positions.has(element)) {
+      for (const siblings of Map.groupBy(element.parentNode!.children, getGroup).values())
+        siblings.forEach((sibling, position) => positions.set(sibling, position))
+    }
+    // A formula may end in "of SELECTOR", which leaves only some of these elements.
+    return nthCheck(formula!.split(' of ')[0]!)(positions.get(element)!)
+  }
+}
+
+function indexRules(rules: StyleRule[]): RuleIndex {
+  const index: RuleIndex = new Map()
   const adapter = createAdapter()
+  const pseudos = {
+    'nth-child': createPositionTest(() => ''),
+    'nth-of-type': createPositionTest(sibling => sibling.localName),
+  }
 
   for (const [order, { selectors, declarations, isLayered }] of rules.entries()) {
     for (const selector of declarations.length > 0 ? selectors : []) {
       try {
-        const matches = compile<Node, Element>(selector.replace(RE_STATE, ':hover'), { adapter })
+        const matches = compile<Node, Element>(selector.replace(RE_STATE, ':hover'), { adapter, pseudos })
         const specificity = computeSpecificity(selector) + (isLayered ? 0 : UNLAYERED_SPECIFICITY)
-        index.getOrInsert(findKey(selector), []).push({ matches, declarations, specificity, order })
+        const [scope, subject] = findKeys(selector)
+        index.getOrInsert(scope, new Map()).getOrInsert(subject, []).push({ matches, declarations, specificity, order })
       } catch {
         // It selects a pseudo-element, or a state of a form control.
       }
@@ -88,20 +126,25 @@ function indexRules(rules: StyleRule[]): Map<string, IndexedRule[]> {
 
 function readStyleAttributes(element: Element): string {
   return Object.entries(STYLE_ATTRIBUTES)
-    .filter(([, [selector, attribute]]) => element.hasAttribute(attribute) && element.matches(selector))
-    .map(([name, [, attribute]]) => `${name}:${element.getAttribute(attribute)!.replace(/^(?=[\da-f]{6}$)/i, '#')}`)
+    .filter(([attribute]) => element.hasAttribute(attribute) && element.matches(STYLED_BY_ATTRIBUTES))
+    .map(([attribute, name]) => `${name}:${element.getAttribute(attribute)!.replace(/^(?=[\da-f]{6}$)/i, '#')}`)
     .join(';')
 }
 
-/** The document must not change while the result is in use. */
+/** Call the result for parents before their children, and don't change the document in between. */
 export function createCascade(rules: StyleRule[]): (element: Element) => Style {
   const index = indexRules(rules)
+  const scopesByParent = new Map<Element | null, string[]>()
   const parsedAttributes = new Map<string, Declaration[]>()
   const parseAttribute = (style: string) => parsedAttributes.getOrInsertComputed(style, parseStyleAttribute)
 
   return element => {
-    const matching = listKeys(element)
-      .flatMap(key => index.get(key) ?? [])
+    const keys = listKeys(element)
+    const scopes = scopesByParent.get(element.parentElement) ?? ['*']
+    scopesByParent.set(element, [...new Set([...scopes, ...keys.filter(key => index.has(key))])])
+
+    const matching = scopes
+      .flatMap(scope => keys.flatMap(key => index.get(scope)?.get(key) ?? []))
       .filter(rule => rule.matches(element))
       .sort((a, b) => a.specificity - b.specificity || a.order - b.order)
     const declarations = [

@@ -1,10 +1,11 @@
 /** Separates a page's article from its menus, banners and comments. */
 import type { DefuddleResponse } from 'defuddle'
 import type { ImportTarget } from '#formats/documents'
-import type { Passage } from './find-lost-content.ts'
+import type { ComparedPassage } from './find-lost-content.ts'
 import Defuddle from 'defuddle'
 import { parseHTML } from 'linkedom'
-import { describeLosses, findLostPassages, listPassages } from './find-lost-content.ts'
+import { comparePassages, describeLosses } from './find-lost-content.ts'
+import { normalizeMarkup } from './normalize-markup.ts'
 import { createFrontmatter, findTitleHeading, readHeading } from './read-metadata.ts'
 
 interface Article {
@@ -14,12 +15,14 @@ interface Article {
 
 /** defuddle's time grows with the square of this number. */
 const MAX_CLEANED_ELEMENTS = 12_000
-const MAX_LOST_SHARE = 1 / 3
+const MAX_DROPPED_SHARE = 1 / 3
+const MIN_SENTENCE_WORDS = 6
 /** What is around the article on any page. */
 const FURNITURE = [
   'nav, dialog, button, [role="navigation"], [role="dialog"], [role="banner"], [role="contentinfo"], [role="search"]',
   ':is(header, footer, aside):not(article *, main *, section *, blockquote *, figure *)',
-  '#header, #footer, #sidebar, #comments, #toc, .sidebar, .navbar, .comments, .toc, .headerlink',
+  ':is(#header, #footer, #sidebar, .sidebar, .navbar, #toc, .toc):not(:has(main, article)), #comments, div.comments',
+  '.headerlink, .mw-editsection, .ad, .advertisement, .adsbygoogle, .share-buttons, .newsletter, .related-posts',
   ':is(div, section):is([id*="cookie" i], [class*="cookie" i], [id*="consent" i], [class*="consent" i]):not(:has(h1, h2, main, article))',
 ].join()
 
@@ -52,64 +55,57 @@ function runDefuddle(document: Document): DefuddleResponse {
   }
 }
 
-function renameElement(element: Element, name: string): void {
-  const renamed = element.ownerDocument.createElement(name)
-  for (const { name, value } of element.attributes) renamed.setAttribute(name, value)
-  for (const child of [...element.childNodes]) renamed.append(child)
-  element.replaceWith(renamed)
+function countWords(passages: ComparedPassage[]): number {
+  return passages.reduce((sum, { wordCount }) => sum + wordCount, 0)
 }
 
-/** Puts sections below the title. defuddle would merge the first two levels. */
-function demoteHeadings(body: Element): void {
-  if (!body.querySelector('h1')) return
-  for (const heading of body.querySelectorAll('h1, h2, h3, h4, h5'))
-    renameElement(heading, `h${Number(heading.localName[1]) + 1}`)
+/** Returns what defuddle dropped before the article's first sentence or after its last, unless that is much of the page. */
+function findSurroundings(passages: ComparedPassage[]): Set<ComparedPassage> {
+  // A few words, such as a name, may be in the article by chance.
+  const isInArticle = ({ kept, wordCount, element }: ComparedPassage) =>
+    kept !== 'none' && (wordCount >= MIN_SENTENCE_WORDS || /^(?:img|h\d)$/.test(element.localName))
+  const first = passages.findIndex(isInArticle)
+  const last = passages.findLastIndex(isInArticle)
+
+  const dropped = passages.filter(({ kept }, index) => kept === 'none' && (index < first || index > last))
+  return new Set(countWords(dropped) > countWords(passages) * MAX_DROPPED_SHARE ? [] : dropped)
 }
 
-/** Markdown has no table that holds sections or other tables. */
-function unwrapLayoutTables(body: Element): void {
-  const blocks = [...body.querySelectorAll('table :is(table, h2, h3, pre)')]
-  const tables = new Set(blocks.map(block => block.parentElement!.closest('table')))
-  const parts = [...body.querySelectorAll('table, thead, tbody, tfoot, tr, td, th, caption')]
-
-  for (const part of parts.filter(part => tables.has(part.closest('table')))) renameElement(part, 'div')
+function parseDocument(html: string): Document {
+  return parseHTML(`<html>${html}</html>`).document
 }
 
-function countWords(passages: Iterable<Passage>): number {
-  return [...passages].reduce((sum, { words }) => sum + words.length, 0)
-}
-
-/** Keeps all but the furniture if defuddle drops much of the page, as it does with lists of links or exercises. */
+/**
+ * defuddle also drops asides, forms, lists of links and much else from the middle of an article. It then only tells
+ * where the article starts and ends, and the page's own elements are used.
+ */
 export function extractArticle(document: Document, target: ImportTarget): Article {
-  const { body } = document
+  const { head, body } = document
   const heading = findTitleHeading(document)
-  const title = heading && readHeading(heading)
-
-  heading?.remove()
-  for (const gutter of body.querySelectorAll('.gutter, .rouge-gutter, .linenos, pre .lineno, pre .ln, .lntd:has(.lnt)'))
-    gutter.remove()
-  demoteHeadings(body)
-  unwrapLayoutTables(body)
+  normalizeMarkup(body, heading)
 
   const isTooLong = body.querySelectorAll('*').length > MAX_CLEANED_ELEMENTS
-  const result = runDefuddle(
-    isTooLong ? parseHTML(`<html>${document.head.outerHTML}<body></body></html>`).document : document,
-  )
-  const frontmatter = createFrontmatter(document, result, title)
-  const cleaned = parseHTML(`<html><body>${result.content}</body></html>`).document.body
+  const result = runDefuddle(isTooLong ? parseDocument(`${head.outerHTML}<body></body>`) : document)
+  const frontmatter = createFrontmatter(document, result, heading && readHeading(heading))
+  const cleaned = parseDocument(`<body>${result.content}</body>`).body
+
+  heading?.remove()
+  const firstHeading = cleaned.querySelector('h2')
+  if (firstHeading && readHeading(firstHeading) === frontmatter.title) firstHeading.remove()
 
   const main = body.querySelector('main, [role="main"]') ?? body
-  for (const element of main.querySelectorAll(FURNITURE)) element.remove()
-  const passages = listPassages(main)
-  const lost = findLostPassages(passages, cleaned)
-
-  if (countWords(lost) > countWords(passages) * MAX_LOST_SHARE) {
-    target.reportOmission(
-      "the page's menus, header and footer. The rest is kept, so check for text that isn't the article's",
-    )
-    return { content: main, frontmatter }
+  for (const element of main.querySelectorAll(FURNITURE)) {
+    if (element.textContent.trim()) target.reportOmission('menus, buttons, banners, sidebars and comments')
+    element.remove()
   }
 
-  for (const description of describeLosses(passages, lost)) target.reportOmission(description)
-  return { content: cleaned, frontmatter }
+  const passages = comparePassages(main, cleaned)
+  const surroundings = findSurroundings(passages)
+  for (const description of describeLosses(passages, surroundings)) target.reportOmission(description)
+
+  const isComplete = passages.every(passage => passage.kept === 'all' || surroundings.has(passage))
+  if (isComplete) return { content: cleaned, frontmatter }
+
+  for (const { nodes } of surroundings) nodes.forEach(node => node.remove())
+  return { content: main, frontmatter }
 }

@@ -2,74 +2,90 @@
 import { RE_MARK, UNKNOWN_MARK } from '#formats/web-page'
 
 /** An image, or the text between two block boundaries. */
-export interface Passage {
+interface Passage {
   element: Element
+  nodes: ChildNode[]
   text: string
-  words: string[]
+}
+
+export interface ComparedPassage extends Passage {
+  wordCount: number
+  /** How much of it the article has. */
+  kept: 'all' | 'part' | 'none'
 }
 
 const RE_WORD = /[\p{L}\p{N}]+/gu
-const BLOCKS = new Set(
-  'p div li dt dd tr pre h1 h2 h3 h4 h5 h6 blockquote figcaption caption summary section article main aside header footer nav form button'.split(
-    ' ',
-  ),
-)
+const RE_BLOCK =
+  /^(?:p|div|li|d[td]|tr|pre|h\d|blockquote|(?:fig)?caption|summary|section|article|main|aside|header|footer|form|img)$/
+const RE_WORD_BREAK = /^(?:br|td|th|sup)$/
+/** A footnote's new number changes two pairs of words, and a lost phrase more. */
+const LOST_PHRASE = '----'
 
-export function listPassages(root: Element): Passage[] {
-  const passages = [{ element: root, text: '' }]
+function listPassages(root: Element): Passage[] {
+  const passages: Passage[] = []
+  const startPassage = (element: Element) => passages.push({ element, nodes: [], text: '' })
 
-  function visit(parent: Element, block: Element): void {
-    for (const node of parent.childNodes) {
-      if (node.nodeType === node.TEXT_NODE) passages.at(-1)!.text += node.textContent
-      if (node.nodeType !== node.ELEMENT_NODE) continue
-
-      const element = node as Element
-      const source = element.localName === 'img' && `image${element.getAttribute('src')?.replace(/\D/g, '')}`
-      const isBlock = Boolean(source) || BLOCKS.has(element.localName)
-      if (isBlock) passages.push({ element, text: source || '' })
-      else if (/^(?:br|td|th|sup)$/.test(element.localName)) passages.at(-1)!.text += ' '
-
-      visit(element, isBlock ? element : block)
-      if (isBlock) passages.push({ element: block, text: '' })
-    }
+  function append(node: ChildNode, text: string): void {
+    passages.at(-1)!.nodes.push(node)
+    passages.at(-1)!.text += text
   }
 
+  function visit(node: ChildNode, block: Element): void {
+    if (node.nodeType !== node.ELEMENT_NODE) return append(node, node.textContent ?? '')
+
+    const element = node as Element
+    const isBlock = RE_BLOCK.test(element.localName)
+    if (isBlock) startPassage(element)
+    if (element.localName === 'img') append(element, `image${element.getAttribute('src')?.replace(/\D/g, '')}`)
+    if (RE_WORD_BREAK.test(element.localName)) passages.at(-1)!.text += ' '
+
+    for (const child of element.childNodes) visit(child, isBlock ? element : block)
+    if (isBlock) startPassage(block)
+  }
+
+  startPassage(root)
   visit(root, root)
   return passages
-    .map(passage => ({ ...passage, words: passage.text.replaceAll(UNKNOWN_MARK, '').match(RE_WORD) ?? [] }))
-    .filter(({ words }) => words.length > 0)
+}
+
+function listWords({ text }: Passage): string[] {
+  return text.replaceAll(UNKNOWN_MARK, '').match(RE_WORD) ?? []
 }
 
 function listPairs(words: string[]): string[] {
   return words.length === 1 ? words : words.slice(1).map((word, index) => `${words[index]} ${word}`)
 }
 
-/** Returns the passages of which the article has less than half. */
-export function findLostPassages(passages: Passage[], article: Element): Set<Passage> {
-  const kept = new Set(listPassages(article).flatMap(({ words }) => [...words, ...listPairs(words)]))
+export function comparePassages(page: Element, article: Element): ComparedPassage[] {
+  const articleWords = listPassages(article).map(listWords)
+  const known = new Set(articleWords.flatMap(words => [...words, ...listPairs(words)]))
 
-  return new Set(
-    passages.filter(({ words }) => {
-      const pairs = listPairs(words)
-      return pairs.filter(pair => kept.has(pair)).length < pairs.length / 2
-    }),
-  )
+  return listPassages(page).flatMap(passage => {
+    const words = listWords(passage)
+    if (words.length === 0) return []
+
+    const signs = listPairs(words)
+      .map(pair => (known.has(pair) ? '+' : '-'))
+      .join('')
+    const isLost = signs.replaceAll('-', '').length < signs.length / 2
+    const kept = isLost ? 'none' : signs.includes(LOST_PHRASE) ? 'part' : 'all'
+    return [{ ...passage, wordCount: words.length, kept }]
+  })
 }
 
-/** Says where content was lost by the heading above it. A stylesheet that wasn't read may hide the content itself. */
-export function describeLosses(passages: Passage[], lost: Set<Passage>): string[] {
+/** Says where content was left out by the heading above it. A stylesheet that wasn't read may hide the content itself. */
+export function describeLosses(passages: ComparedPassage[], lost: Set<ComparedPassage>): Set<string> {
   const descriptions = new Set<string>()
   let place = 'at the start'
 
   for (const passage of passages) {
     const { element, text } = passage
     if (lost.has(passage)) {
-      descriptions.add(
-        `${element.localName === 'img' ? 'images' : 'text'} that seemed to be no part of the article, ${place}`,
-      )
+      const kind = element.localName === 'img' ? 'images' : 'text'
+      descriptions.add(`${kind} that seemed to be no part of the article, ${place}`)
     } else if (/^h\d$/.test(element.localName) && text.search(RE_MARK) < 0) {
       place = `under "${text.replace(/\s+/g, ' ').trim().slice(0, 60)}"`
     }
   }
-  return [...descriptions]
+  return descriptions
 }

@@ -11,13 +11,18 @@ import { rethrowUnlessSystemError, UserError } from '#base/errors'
 import { isWithin } from '#base/paths'
 import { isRemoteUrl } from '#compiler/utils'
 import { stripImageMetadata } from '#formats/images'
+import { UNKNOWN_MARK } from '#formats/web-page'
 import { MAX_IMAGE_BYTES } from '../../deck/image-lookup.ts'
 import { fetchImage, readImageFile } from '../../remote-images/download-image.ts'
 import { createRetryQueue } from '../../remote-images/retry-queue.ts'
 import { findLocalFile, toPublicUrl } from './resolve-urls.ts'
 
-/** The URLs of each image, best first. An `<img>` has its index in its `src`. */
-export type ImageSources = string[][]
+/** An `<img>` has the index of its source in its `src`. */
+interface ImageSource {
+  /** Best first. */
+  urls: string[]
+  alt: string
+}
 
 const CONCURRENCY = 6
 const MAX_ICON_SIZE = 32
@@ -64,8 +69,8 @@ function toDataUrl(svg: Element): string {
   return `data:image/svg+xml;base64,${Buffer.from(xml).toString('base64')}`
 }
 
-/** Gives each image a placeholder URL, so that cleaning the page can't mistake it for a duplicate or a cover. */
-export function extractImages(document: Document): ImageSources {
+/** Replaces images with placeholders. defuddle would drop similar ones, and make captions of their alt text. */
+export function extractImages(document: Document): ImageSource[] {
   // Only the stand-in for a lazy image is of use. A browser that runs scripts shows no `<noscript>`.
   for (const noscript of document.body.querySelectorAll('noscript')) {
     const image = noscript.querySelector('img')
@@ -74,14 +79,13 @@ export function extractImages(document: Document): ImageSources {
     noscript.remove()
   }
 
-  const sources: ImageSources = []
+  const sources: ImageSource[] = []
   for (const element of document.body.querySelectorAll('img, svg:not(svg *)')) {
     const alt = element.getAttribute('alt') ?? element.getAttribute('aria-label') ?? ''
     const urls = isIcon(element) ? [] : element.localName === 'svg' ? [toDataUrl(element)] : listUrls(element)
 
     const image = document.createElement('img')
-    image.setAttribute('src', `${PLACEHOLDER}${sources.push(urls) - 1}.png`)
-    image.setAttribute('alt', alt)
+    image.setAttribute('src', `${PLACEHOLDER}${sources.push({ urls, alt }) - 1}.png`)
     // An emoji's image has the character as its alt text.
     const emoji = /^\p{RGI_Emoji}$/v.test(alt) ? alt : ''
     const whole = element.closest('picture') ?? element
@@ -126,39 +130,41 @@ async function loadImage(urls: string[], page: Page, withRetries?: RetryQueue): 
 }
 
 /** Returns the name of the file, because the rest of its URL may be a local path. */
-function nameImage([url = '']: string[]): string {
+function nameImage({ urls: [url = ''], alt }: ImageSource): string {
+  if (alt.includes(UNKNOWN_MARK)) return 'in a hidden range'
   return url.startsWith('data:') ? 'embedded in the page' : url.split(/[?#]/, 1)[0]!.split(/[\\/]/).at(-1)!.slice(0, 60)
 }
 
 /** Saves the article's images, and removes and lists those that can't be saved. */
 export async function importImages(
   article: Element,
-  sources: ImageSources,
+  sources: ImageSource[],
   page: Page,
   target: ImportTarget,
   mayDownload: boolean,
 ): Promise<void> {
   const withRetries = mayDownload ? createRetryQueue() : undefined
-  const getUrls = (image: Element) => sources[Number.parseInt(image.getAttribute('src')!.slice(PLACEHOLDER.length))]
-  const groups = Map.groupBy(article.querySelectorAll('img[src]'), image => getUrls(image)?.join(' '))
+  const getSource = (image: Element) => sources[Number.parseInt(image.getAttribute('src')!.slice(PLACEHOLDER.length))]
+  const groups = Map.groupBy(article.querySelectorAll('img[src]'), image => getSource(image)?.urls.join(' '))
   let done = 0
 
-  async function saveImage(urls: string[]): Promise<string | undefined> {
+  async function saveImage(source: ImageSource): Promise<string | undefined> {
     try {
-      const { bytes, type } = await loadImage(urls, page, withRetries)
+      const { bytes, type } = await loadImage(source.urls, page, withRetries)
       return target.saveImage(stripImageMetadata(bytes), type)
     } catch (error) {
       if (!(error instanceof UserError)) rethrowUnlessSystemError(error)
       const reason = error instanceof UserError ? error.message : "it can't be read. Check its permissions"
-      target.reportOmission(`the image ${nameImage(urls)}, because ${reason}`)
+      target.reportOmission(`the image ${nameImage(source)}, because ${reason}`)
       return undefined
     }
   }
 
   await pLimit(CONCURRENCY).map(groups.values(), async images => {
-    const urls = getUrls(images[0]!)
-    const url = urls && (await saveImage(urls))
+    const source = getSource(images[0]!)
+    const url = source && (await saveImage(source))
     for (const image of images) {
+      image.setAttribute('alt', getSource(image)?.alt ?? '')
       if (url) image.setAttribute('src', url)
       else image.remove()
     }

@@ -42,7 +42,8 @@ export function createFrontmatter(
   const fields = {
     title: heading || metadata.title,
     author: metadata.author,
-    date: /^\d{4}-\d\d-\d\d/.exec(metadata.published)?.[0] ?? metadata.published,
+    // Hugo gives a page without a date the year 1.
+    date: metadata.published.replace(/^0001.*|(?<=^\d{4}-\d\d-\d\d)[T ].*/, ''),
     lang: parseLanguageTag(document.documentElement.getAttribute('lang') ?? metadata.language),
   }
   return Object.fromEntries(

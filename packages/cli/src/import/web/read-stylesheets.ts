@@ -32,8 +32,14 @@ const RE_OTHER_MEDIUM =
   /print|speech|dark|portrait|forced-colors|reduce\b|prefers-contrast|hover: ?none|coarse|max-height|scripting: ?none/
 const RE_WIDTH = /(not )?\((min|max)-(?:device-)?width: ?([\d.]+)(r?em)?/g
 const RE_IMPORT = /^(?:url\()?"([^"]*)"\)?(.*)/
-const RE_VISIBILITY_PROPERTY =
-  /^(?:--|(?:-webkit-)?(?:background|text-(?:fill-color|indent|shadow)|clip)|(?:display|(?:content-)?visibility|opacity|filter|color|font(?:-size)?|position|inset|left|right|top|bottom|margin(?:-left|-top)?|transform|translate|scale|z-index|(?:max-)?(?:width|height)|overflow(?:-[xy])?|animation(?:-name)?|transition)$)/
+/** Other properties don't decide whether text is visible. Each of these includes its longhands. */
+const PROPERTIES = [
+  'display visibility content-visibility opacity filter animation transition z-index',
+  'color background font text-fill-color text-indent text-shadow',
+  'position inset left right top bottom margin transform translate scale',
+  'width height max-width max-height overflow clip',
+].join(' ')
+const RE_VISIBILITY_PROPERTY = new RegExp(`^(?:--|(?:-webkit-)?(?:${PROPERTIES.replaceAll(' ', '|')})\\b)`)
 
 function matchesQuery(query: string): boolean {
   const fitsWidth = [...query.matchAll(RE_WIDTH)].every(([, negation, bound, size, em]) => {

@@ -70,7 +70,7 @@ function removeUnrendered(parent: Element): void {
     const isElement = node.nodeType === node.ELEMENT_NODE
     const element = node as Element
     const isKept = isElement
-      ? !UNRENDERED.has(element.localName) || element.matches('svg style, input[type="checkbox"]')
+      ? !UNRENDERED.has(element.localName) || element.matches('svg style, :is(li, li > p) > input[type="checkbox"]')
       : node.nodeType === node.TEXT_NODE
 
     if (!isKept) node.remove()

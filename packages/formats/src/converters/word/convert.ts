@@ -118,7 +118,7 @@ export async function convertWordDocument(
   const { frontmatter, blocks, paragraphsByPart } = readDocument(state)
   const imageFiles = createImageFiles(path)
   await storeImages(state, imageFiles, options, spend)
-  const markdown = formatFrontmatter(frontmatter) + serializeImported(blocks)
+  const markdown = formatFrontmatter(frontmatter) + serializeImported(blocks, { hasNoteLabels: true })
   const text = state.coveringShapes.length > 0 ? markAsCovered(markdown) : markdown
   const locations = locateParagraphs(paragraphsByPart, state.paragraphs)
   return {

@@ -1,0 +1,168 @@
+import { Buffer } from 'node:buffer'
+import { truncateSync } from 'node:fs'
+import { describe, expect, it, vi } from 'vitest'
+import { buildReadingView } from '#compiler'
+import { createSvg } from '../remote-images/image-server.ts'
+import { createSampleWebPage, PROSE } from './create-sample-web-page.ts'
+import { importWebPage, writePage } from './import-web-page.ts'
+
+const MATHJAX = '<script src="https://example.org/mathjax.js"></script>'
+/** defuddle drops it, so the page's own elements are used. */
+const ASIDE = '<aside>Toads lay their eggs in long strings instead of clumps.</aside>'
+
+function importArticle(markup: string, head = '', files = {}) {
+  return importWebPage(writePage(createSampleWebPage(`${PROSE}${markup}${PROSE}`, head), files))
+}
+
+it('writes the title once, with the author, date and language', async () => {
+  const head =
+    '<meta name="author" content="Pond Club"><meta property="article:published_time" content="2024-03-01T10:00:00Z">'
+  const { markdown } = await importArticle('<h1>Eggs</h1><p>Clumps.</p><h2>Jelly</h2>', head)
+
+  expect(markdown).toMatch(
+    /^---\ntitle: "Frogs"\nauthor: "Pond Club"\ndate: "2024-03-01"\nlang: "en-GB"\n---\n\nFrogs lay/,
+  )
+  expect(markdown).toContain('\n## Eggs\n\nClumps.\n\n### Jelly\n')
+  expect(markdown).not.toMatch(/cookies|Home|Pond School/)
+})
+
+describe.each([
+  ['cleaned', ''],
+  ['original', ASIDE],
+])('from the %s elements', (_, aside) => {
+  it.each([
+    [
+      '<div class="language-python highlighter-rouge"><pre><code>if a:\n  b &lt; 1</code></pre></div>',
+      '```python\nif a:\n  b < 1\n```',
+    ],
+    ['<p>So \\(a_1\\) costs $5 or $6.</p><p>$$x^2$$</p>', 'So $a_1$ costs &#x24;5 or &#x24;6.\n\n$$x^2$$'],
+    [
+      '<ul><li>If <script type="math/tex">a<b</script> then 1<sup>er</sup>.</li></ul>',
+      '- If $a< b$ then 1<sup>er</sup>.',
+    ],
+    ['<p><math display="block"><mfrac><mi>a</mi><mi>b</mi></mfrac></math></p>', '$$\\frac{a}{b}$$'],
+    [
+      '<p>A <span class="katex"><math><annotation encoding="application/x-tex">\\pi</annotation></math><span>π</span></span> b</p>',
+      'A $\\pi$ b',
+    ],
+    [
+      '<table><caption>Sizes</caption><tr><th>A</th><th>B</th></tr><tr><td>\\(|x|\\)</td><td><p>c</p><p>d</p></td></tr></table>',
+      '| A | B |\n| - | - |\n| $\\vert x\\vert$ | c<br>d |\n\nTable: Sizes',
+    ],
+    ['<table><tr><th>A</th><th>B</th></tr><tr><td colspan="2">Both</td></tr></table>', '<td colspan="2">Both</td>'],
+    ['<figure><img src="a.svg" alt="Pond"><figcaption>A pond</figcaption></figure>', '![Pond](1.svg)\n\n*A pond*'],
+    ['<p>See <a href="../b.html">this page</a> too.</p>', '[this page](https://example.org/b.html)'],
+  ])('converts %s', async (markup, expected) => {
+    const head = `${MATHJAX}<link rel="canonical" href="https://example.org/a/">`
+    const { markdown } = await importArticle(markup + aside, head, { 'a.svg': createSvg('Pond') })
+
+    expect(markdown).toContain(expected)
+  })
+
+  it('keeps footnotes', async () => {
+    const reference = '<p>Eggs float.<sup id="fnref:a"><a href="#fn:a" class="footnote">1</a></sup></p>'
+    const notes = '<div class="footnotes"><ol><li id="fn:a"><p>Mostly. <a href="#fnref:a">↩</a></p></li></ol></div>'
+    const { markdown } = await importWebPage(writePage(createSampleWebPage(reference + PROSE + aside + PROSE + notes)))
+
+    expect(markdown).toContain('Eggs float.[^1]\n')
+    expect(markdown).toMatch(/later\.\n\n\[\^1\]: Mostly\.\n$/)
+  })
+})
+
+it.each([
+  '&lt;!-- slide: hide --&gt;',
+  'Speaker notes: a',
+  '<b>Speaker notes</b>: a',
+  'Note: a',
+  '%% a %%',
+  '{{ a }}',
+  '$$a$$',
+])('keeps %s as text', async text => {
+  const { markdown } = await importArticle(`<hr><p>${text}</p><p>Next.</p><hr>`)
+  const { passages } = buildReadingView(markdown, { file: 'page.md' })
+  const html = passages.map(({ bodyHtml }) => bodyHtml).join('')
+
+  expect(html).toContain(/slide: hide|Speaker notes/.exec(text)?.[0] ?? text)
+  expect(html).toContain('Next.')
+})
+
+describe('what defuddle drops', () => {
+  it('is kept inside the article', async () => {
+    const { markdown } = await importArticle(`${ASIDE}<form><label>How many legs?</label></form>`)
+
+    expect(markdown).toContain('long strings instead of clumps.\n\nHow many legs?')
+  })
+
+  it('is kept if it is much of the page', async () => {
+    const exercises = Array.from(
+      { length: 20 },
+      (_, index) => `<div class="widget"><a href="https://example.org/">Count pond ${index}</a></div>`,
+    )
+    const { markdown } = await importWebPage(writePage(`<article>${PROSE}</article>${exercises.join('')}`))
+
+    expect(markdown.match(/Count pond/g)).toHaveLength(20)
+  })
+
+  it('is listed after the article', async () => {
+    const page = writePage(`<article><h2>Eggs</h2><h2>Legs</h2>${PROSE.repeat(20)}</article><div>Buy our book</div>`)
+    const { markdown, omissions } = await importWebPage(page)
+
+    expect(markdown).not.toContain('Buy')
+    expect(omissions).toContain('no part of the article, under "Legs"')
+  })
+})
+
+it.each([
+  '<img src="small.svg" srcset="small.svg 400w, page_files/a%20b.svg 800w">',
+  '<img src="data:image/gif;base64,R0lGOD" data-src="page_files/a b.svg">',
+  '<img src="small.svg"><noscript><img src="page_files/a b.svg"></noscript>',
+  `<img src="data:image/svg+xml;base64,${btoa(createSvg('Large'))}">`,
+  '<svg viewBox="0 0 200 100" onload="a()"><linearGradient id="a"/><text>Large</text></svg><svg width="16"></svg>',
+])('saves the image of %s', async markup => {
+  const files = { 'small.svg': createSvg('Small'), 'page_files/a b.svg': createSvg('Large') }
+  const { markdown, images } = await importArticle(markup, '', files)
+
+  expect(markdown).toContain('![](1.svg)')
+  expect(images).toEqual([expect.stringContaining('>Large<')])
+  expect(images[0]).not.toMatch(/onload|lineargradient/)
+})
+
+it.each([
+  Buffer.from('<META CHARSET="ISO-8859-1"><p>caf\xE9', 'latin1'),
+  Buffer.from(
+    '<!-- <meta charset="koi8-r"> --><meta http-equiv="Content-Type" content="text/html; charset=latin1">caf\xE9',
+    'latin1',
+  ),
+  Buffer.from('\uFEFF<meta charset="latin1">café', 'utf16le'),
+  Buffer.from('café'),
+])('reads the declared charset (%#)', async bytes => {
+  expect((await importWebPage(writePage(bytes))).markdown).toBe('café\n')
+})
+
+it.each([
+  [Buffer.from('caf\xE9', 'latin1'), 'declares no charset'],
+  ['<meta charset="pond">a', 'charset "pond" is unknown'],
+  [
+    '<div id="app">Loading…</div><noscript>You need to enable JavaScript to run this app.</noscript><script src="a.js"></script>',
+    'until its scripts run',
+  ],
+  ['', 'shows no text'],
+  ['<div>'.repeat(999), 'nested more than'],
+])('explains a page that it cannot read (%#)', async (html, message) => {
+  await expect(importWebPage(writePage(html))).rejects.toThrow(message)
+})
+
+it('refuses a page over 20 MB', async () => {
+  const page = writePage('')
+  truncateSync(page, 20_000_001)
+
+  await expect(importWebPage(page)).rejects.toThrow('larger than 20 MB')
+})
+
+it('prints nothing for invalid metadata', async () => {
+  using error = vi.spyOn(console, 'error')
+  using warn = vi.spyOn(console, 'warn')
+  await importArticle('', '<script type="application/ld+json">{</script><meta property="og:url" content="::">')
+
+  expect([...error.mock.calls, ...warn.mock.calls]).toEqual([])
+})

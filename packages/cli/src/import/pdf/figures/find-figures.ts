@@ -31,6 +31,7 @@ const RE_LIST_ITEM = /^(?:[•◦▪■●○►▶‣–\uE000-\uF8FF]|\d{1,2}(
 
 const isText = (part: Part): part is TextBlock => 'phrases' in part
 const isPicture = (part: Part): boolean => !isText(part) && part.kind !== 'rules'
+const isFrame = (part: Part, em: number): boolean => !isText(part) && Math.min(getWidth(part), getHeight(part)) > em
 const getPhrases = (parts: Part[]): Phrase[] => parts.filter(isText).flatMap(block => block.phrases)
 const isCode = (phrases: Phrase[]): boolean => getShare(phrases, run => run.font.isMonospace) > 0.7
 
@@ -169,11 +170,17 @@ function addUncaptioned(seed: Graphic, parts: PageParts): void {
   const { em } = parts
   const isAroundProse = (graphic: Graphic): boolean =>
     graphic.kind === 'rules' && findProseIn(graphic, parts).length > 0
+  if (isAroundProse(seed)) return
+
   const candidates = [...[...parts.graphics].filter(graphic => !isAroundProse(graphic)), ...parts.labels]
   const members = growRegion(seed, candidates, parts, part => (isText(part) ? 1 : 3) * em)
 
   const box = unite(members.filter(part => !isText(part)))
   if (Math.min(getWidth(box), getHeight(box)) < 1.5 * em || getArea(box) < 16 * em * em) return
+
+  // One or two frames are a note or a listing, and more are a diagram.
+  const isDiagram = members.filter(part => isFrame(part, em)).length > 2 && !isCode(getPhrases(members))
+  if (!isPicture(seed) && !isDiagram) return
 
   // Prose on a picture stays text too, since the picture may be only its background.
   addRegion('figure', members, parts)
@@ -183,9 +190,14 @@ function addUncaptioned(seed: Graphic, parts: PageParts): void {
 export function findFigures(page: ScannedPage, style: DocumentStyle): FigureRegion[] {
   const { width, height } = page
   const blocks = groupText(page.runs.filter(run => !run.isUncertain))
+  if (blocks.length === 0) {
+    const content = page.graphics.filter(graphic => !style.isDecoration(graphic, page))
+    return content.length > 0 ? [{ ...unite(content), kind: 'figure', labels: [], caption: [] }] : []
+  }
+
   const prose = new Set(blocks.filter(block => isProse(block, page, style)))
 
-  const isBackground = (graphic: Graphic): boolean => getArea(graphic) > 0.85 * width * height && blocks.length > 0
+  const isBackground = (graphic: Graphic): boolean => getArea(graphic) > 0.85 * width * height
   const graphics = page.graphics.filter(graphic => !style.isDecoration(graphic, page) && !isBackground(graphic))
   const em = Math.min(style.bodySize, Math.max(width, height) / 50)
   const parts: PageParts = {
@@ -197,12 +209,16 @@ export function findFigures(page: ScannedPage, style: DocumentStyle): FigureRegi
   }
 
   for (const block of blocks) if (block.captionOf) addCaptioned(block, parts)
+
+  const largestFirst = graphics
+    .filter(graphic => getArea(graphic) > 2 * em * em)
+    .sort((a, b) => getArea(b) - getArea(a))
+  for (const graphic of largestFirst)
+    if (parts.graphics.has(graphic) && isPicture(graphic)) addUncaptioned(graphic, parts)
   for (const graphic of parts.graphics)
     if (graphic.kind === 'rules' && getWidth(graphic) > 6 * em) addRuledTable(graphic, parts)
-
-  for (const graphic of graphics.filter(isPicture).sort((a, b) => getArea(b) - getArea(a))) {
-    if (parts.graphics.has(graphic) && getArea(graphic) > 2 * em * em) addUncaptioned(graphic, parts)
-  }
+  for (const graphic of largestFirst)
+    if (parts.graphics.has(graphic) && isFrame(graphic, em)) addUncaptioned(graphic, parts)
 
   const remaining = getPhrases(
     blocks.filter(block => parts.labels.has(block) || (prose.has(block) && !block.captionOf)),

@@ -4,6 +4,7 @@ import type { Box, PageFigure, PdfPage, TextRun } from '../pages/types.ts'
 import type { FigureRegion } from './find-figures.ts'
 import { getHeight, getWidth, intersect, pad, sharesColumn } from '../pages/boxes.ts'
 import { drawGlyphs } from '../pages/draw-glyphs.ts'
+import { addBullets } from './add-bullets.ts'
 import { toRows } from './group-text.ts'
 
 /** In px. */
@@ -51,7 +52,10 @@ export async function saveFigures(page: ScannedPage, regions: FigureRegion[], ta
   const taken = new Set(
     regions.flatMap(({ labels, caption }) => [...labels, ...caption]).flatMap(phrase => phrase.runs),
   )
-  const runs = page.runs.filter(run => !taken.has(run))
+  const runs = addBullets(
+    page.runs.filter(run => !taken.has(run)),
+    page.graphics,
+  )
   const figures: PageFigure[] = []
 
   for (const { labels, caption, ...region } of regions) {

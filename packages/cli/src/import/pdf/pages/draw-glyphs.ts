@@ -12,6 +12,7 @@ export interface ShownGlyph {
   fontChar: string
   width: number
   isSpace: boolean
+  isInFont: boolean
   operatorListId?: string
 }
 
@@ -26,8 +27,9 @@ export interface PageView {
 /** It counts as a drawing, because people cover text with it. */
 export const FULL_BLOCK = '█'
 
+const FIRST_CLIPPING_MODE = 4
 /** Keeps a glyph's advance, but draws nothing in any kind of font. */
-const BLANK = { unicode: '', fontChar: ' ', accent: null, operatorListId: undefined }
+const BLANK = { unicode: '', fontChar: '', accent: null, operatorListId: undefined }
 
 /**
  * Draws a page with its annotations, since they may cover something, but with only some of its glyphs.
@@ -42,15 +44,18 @@ export async function drawGlyphs(
   const originals = new Map<number, [(ShownGlyph | number)[]]>()
   let operators: PDFOperatorList = { fnArray: [], argsArray: [] }
   let glyphCount = 0
+  // pdf.js skips a glyph that isn't in its font, but text that clips would then clip nothing away.
+  let hasTextClip = false
 
   function blankGlyph(glyph: ShownGlyph | number): ShownGlyph | number {
     if (typeof glyph === 'number') return glyph
-    return isDrawn(glyphCount++) || glyph.unicode === FULL_BLOCK ? glyph : { ...glyph, ...BLANK }
+    return isDrawn(glyphCount++) || glyph.unicode === FULL_BLOCK ? glyph : { ...glyph, ...BLANK, isInFont: hasTextClip }
   }
 
   // Skipping an operator would move the text after it, so its argument is replaced just before it runs.
   function operationsFilter(index: number, list: PDFOperatorList): boolean {
     operators = list
+    hasTextClip ||= list.fnArray[index] === OPS.setTextRenderingMode && list.argsArray[index][0] >= FIRST_CLIPPING_MODE
     if (list.fnArray[index] === OPS.showText) {
       originals.set(index, list.argsArray[index])
       list.argsArray[index] = [list.argsArray[index][0].map(blankGlyph)]

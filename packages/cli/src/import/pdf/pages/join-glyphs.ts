@@ -12,7 +12,7 @@ export interface InkedRun extends TextRun {
 }
 
 /** In ems. */
-const MIN_SPACE = 0.13
+const MIN_SPACE = 0.11
 const MAX_SPACE = 1
 
 /** TeX draws an accent as a glyph of its own. */

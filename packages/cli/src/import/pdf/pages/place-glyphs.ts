@@ -60,6 +60,8 @@ const RE_BOLD = /bold|black|heavy|demi|-medi(?:ital)?$|^(?:cm|sf|ec)\w{0,2}bx|^c
 const RE_ITALIC = /ital|oblique|slant|-\w*it$|^(?:cm|sf|ec)(?:bx)?(?:ti|sl|mi)/i
 const RE_MONOSPACE =
   /mono(?!type)|courier|consol|menlo|monaco|typewriter|code(?!c)|nimbusmon|^(?:cm|sf|ec|tx)\w{0,2}tt/i
+/** pdf.js calls a subset monospaced if its few glyphs have one width. */
+const RE_SYMBOL_FONT = /math|symbol|dings|^(?:cm|lm|ms[ab]m|eu|tx|px)/i
 
 const styles = new WeakMap<PdfjsFont, RunFont>()
 const outlines = new WeakMap<Path2D, number[]>()
@@ -70,7 +72,7 @@ function describeFont(font: PdfjsFont): RunFont {
     name,
     isBold: Boolean(font.bold) || RE_BOLD.test(name),
     isItalic: Boolean(font.italic) || RE_ITALIC.test(name),
-    isMonospace: font.fallbackName === 'monospace' || RE_MONOSPACE.test(name),
+    isMonospace: (font.fallbackName === 'monospace' && !RE_SYMBOL_FONT.test(name)) || RE_MONOSPACE.test(name),
   }
 }
 

@@ -23,7 +23,7 @@ function describeFigure({ labels, slideNumber }: Figure): string {
 
 function createPlaceholder({ labels, slideNumber }: Figure): Paragraph {
   const notice = createText(`Missing diagram from slide ${slideNumber}`)
-  const text = labels.length > 0 ? [createText(`: ${labels.join('; ')}`)] : []
+  const text = labels.length > 0 ? [createText(` (${labels.join('; ')})`)] : []
   return { type: 'paragraph', children: [{ type: 'strong', children: [notice] }, ...text] }
 }
 

@@ -172,6 +172,17 @@ describe('structure', () => {
     expect(convert([runs]).body).toBe('3. Catch a tadpole\n   - Use a net\n4. Look at it\n   - a) Count its legs')
   })
 
+  it('makes a table of aligned rows', () => {
+    const rows = [
+      ['Animal', 'Legs'],
+      ['frog', '4'],
+      ['tadpole', 'none'],
+    ]
+    const runs = rows.flatMap(([name, legs], index) => setLine(200 + index * 12, name!, [legs!, { left: 200 }]))
+
+    expect(convert([runs]).body).toBe('| Animal | Legs |\n| - | - |\n| frog | 4 |\n| tadpole | none |')
+  })
+
   it('keeps the indentation and blank lines of code', () => {
     const code = [
       ...setLine(170, ['def hop(frog):', { font: 'Mono' }]),
@@ -225,7 +236,11 @@ it('makes one slide of each page, without the steps of an overlay', () => {
     ...setLines(150, items, { size: 20 }),
   ]
   const pages = [
-    [...setLine(200, ['Pond life', { size: 40 }]), ...setLine(300, ['Ann Lee', { size: 20 }])],
+    [
+      ...setLine(200, ['Pond life', { size: 40 }]),
+      ...setLine(250, ['Lesson 2', { size: 24 }]),
+      ...setLine(300, ['Ann Lee', { size: 20 }]),
+    ],
     setSlide('Frogs', ['• Lay eggs']),
     setSlide('Frogs', ['• Lay eggs', '• Eat flies']),
     setSlide('Frogs', ['• Sleep in winter']),
@@ -234,7 +249,7 @@ it('makes one slide of each page, without the steps of an overlay', () => {
 
   const { markdown, body } = convert(pages, { width: 720, height: 540 })
 
-  expect(markdown).toMatch(/author: "Ann Lee"\n.*density: "slides"/s)
+  expect(markdown).toMatch(/subtitle: "Lesson 2"\nauthor: "Ann Lee"\n.*density: "slides"/s)
   expect(body.split('\n\n')).toEqual([
     '# Pond life',
     '## Frogs',

@@ -5,7 +5,7 @@ import { findCommonest } from './typography.ts'
 
 /** In em. Justified text has narrower spaces. */
 const WIDE_GAP = 2
-const MIN_SPACE = 0.4
+const MIN_SPACE = 0.15
 const MAX_SCRIPT_SCALE = 0.9
 const MIN_SCRIPT_SHIFT = 0.08
 const RE_URL = /^https?:\S+$/

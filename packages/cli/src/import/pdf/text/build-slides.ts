@@ -1,37 +1,40 @@
 /** Turns each page of a presentation into one slide. */
 import type { ImportTarget } from '#formats/documents'
-import type { Block, TextBlock, TextPage, Typography } from './types.ts'
+import type { Block, CoverFields, Figure, Line, TextBlock, TextPage, Typography } from './types.ts'
 import { getLines } from './build-lines.ts'
 import { arrangeCover, findLargest } from './find-cover.ts'
 import { canBeHeading, markHeading } from './find-headings.ts'
 import { groupBlocks } from './group-blocks.ts'
-import { isText } from './text-blocks.ts'
+import { getBlockText, isText } from './text-blocks.ts'
 
 /** A landscape handout has room for more lines. */
 const MAX_LINES_PER_SLIDE = 45
 /** The share of the page's height in which a title starts. */
 const TITLE_AREA = 0.25
 const MAX_DIVIDER_BLOCKS = 3
+const MAX_COVER_LINES = 3
 
 export function isPresentation(pages: TextPage[], bodySize: number): boolean {
   const slides = pages.filter(({ width, height }) => width > height * 1.2 && height < bodySize * MAX_LINES_PER_SLIDE)
   return slides.length > pages.length * 0.8
 }
 
-const listContent = ({ items }: TextPage) =>
-  items.map(item => (item.type === 'line' ? `${item.isUncertain} ${item.text}` : item.url))
+/** Text that is faded until its step is uncertain, but visible text must not be replaced by that. */
+function repeats(later: Line | Figure, item: Line | Figure): boolean {
+  if (item.type === 'figure') return later.type === 'figure' && later.url === item.url
+
+  return later.type === 'line' && later.text === item.text && (item.isUncertain || !later.isUncertain)
+}
 
 /** Removes each page that the next one repeats in full, as the steps of an overlay do. */
 export function removeOverlays(pages: TextPage[], target: ImportTarget): TextPage[] {
   return pages.filter((page, index) => {
     const next = pages[index + 1]
-    const nextContent = next ? listContent(next) : []
-    // Faded text is uncertain until its step.
-    const isOnNext = (text: string) => nextContent.includes(text) || nextContent.includes(text.replace('true', 'false'))
-    if (page.items.length === 0 || !listContent(page).every(isOnNext) || isDivider(page, next!)) return true
+    if (!next || page.items.length === 0 || isDivider(page, next)) return true
 
-    target.reportOmission('steps that the next page repeats', page.number)
-    return false
+    const isStep = page.items.every(item => next.items.some(later => repeats(later, item)))
+    if (isStep) target.reportOmission('steps that the next page repeats', page.number)
+    return !isStep
   })
 }
 
@@ -64,9 +67,21 @@ function placeFigures(page: TextPage): TextPage['items'] {
   return [...lines.flatMap(line => [...(figuresAbove.get(line) ?? []), line]), ...(figuresAbove.get(undefined) ?? [])]
 }
 
+const isPlainText = (block: Block): block is TextBlock =>
+  isText(block) && block.lines.every(line => line.runs.every(run => !run.isUncertain && !run.script && !run.url))
+
+/** Moves a cover's text to the front matter, because it would get a slide of its own. */
+function buildCover(content: Block[], title: TextBlock): { blocks: Block[]; fields: CoverFields } {
+  markHeading(title, 1)
+  const { blocks, author } = arrangeCover(content, { title, blocks: [title, ...content.filter(isText)] })
+  const subtitle = blocks.filter(isPlainText).map(getBlockText).join(' · ')
+
+  return { blocks: blocks.filter(block => !isPlainText(block)), fields: { subtitle, author } }
+}
+
 /** @returns each slide's blocks, with its title first */
-export function buildSlides(pages: TextPage[], typography: Typography): { slides: Block[][]; author?: string } {
-  let author: string | undefined
+export function buildSlides(pages: TextPage[], typography: Typography): { slides: Block[][]; fields?: CoverFields } {
+  let fields: CoverFields | undefined
 
   const slides = pages.map((page, index) => {
     const blocks = groupBlocks(placeFigures(page), typography)
@@ -74,14 +89,15 @@ export function buildSlides(pages: TextPage[], typography: Typography): { slides
     if (!title) return blocks
 
     // A first slide with a list or a paragraph is no cover.
-    const texts = blocks.filter(isText)
-    const isCover = index === 0 && texts.every(canBeHeading)
-    const arranged = arrangeCover(blocks, { title, blocks: isCover ? texts : [] })
-    if (isCover) author = arranged.author
+    if (index === 0 && blocks.filter(isText).every(block => !block.marker && block.lines.length <= MAX_COVER_LINES)) {
+      const cover = buildCover(blocks, title)
+      fields = cover.fields
+      return cover.blocks
+    }
 
-    markHeading(title, isCover ? 1 : 2)
-    return arranged.blocks
+    markHeading(title, 2)
+    return [title, ...blocks.filter(block => block !== title)]
   })
 
-  return { slides: slides.filter(blocks => blocks.length > 0), author }
+  return { slides: slides.filter(blocks => blocks.length > 0), fields }
 }

@@ -1,11 +1,12 @@
 /** Converts blocks to mdast, nesting list items by their indentation. */
-import type { BlockContent, Heading, List, ListItem, Paragraph, RootContent } from 'mdast'
+import type { BlockContent, Heading, List, ListItem, Paragraph, RootContent, Table, TableRow } from 'mdast'
 import type { Dehyphenator } from './convert-lines.ts'
 import type { Block, Figure, Line, ListMarker, TextBlock } from './types.ts'
 import { toPlainText } from '#compiler/source'
 import { groupAdjacent } from '#formats/mdast'
 import { createLine } from './build-lines.ts'
 import { convertCode, convertInline } from './convert-lines.ts'
+import { splitCells } from './find-tables.ts'
 import { isBelow } from './group-blocks.ts'
 
 interface OpenList {
@@ -28,9 +29,22 @@ function convertFigure({ url, caption, rows }: Figure, dehyphenate: Dehyphenator
   return children.length > 0 ? [image, { type: 'paragraph', children: [{ type: 'emphasis', children }] }] : [image]
 }
 
+function convertTable({ lines }: TextBlock, dehyphenate: Dehyphenator): Table {
+  const rows = lines.map((line, index): TableRow => ({
+    type: 'tableRow',
+    children: splitCells(line).map(cell => ({
+      type: 'tableCell',
+      children: convertInline([cell], dehyphenate, { isHeading: index === 0 }),
+    })),
+  }))
+
+  return { type: 'table', children: rows }
+}
+
 function convertBlock(block: Block, dehyphenate: Dehyphenator): BlockContent[] {
   if (block.type === 'figure') return convertFigure(block, dehyphenate)
   if (block.type === 'code') return [convertCode(block.lines)]
+  if (block.type === 'table') return [convertTable(block, dehyphenate)]
 
   // Markdown counts only in digits, so any other label stays in the item's text.
   const { lines, marker, depth } = block
@@ -63,7 +77,7 @@ function nestBlocks(blocks: Block[], dehyphenate: Dehyphenator): RootContent[] {
 
   for (const block of blocks) {
     const children = convertBlock(block, dehyphenate)
-    const depth = block.type === 'figure' || block.type === 'heading' ? 0 : countParents(open, block)
+    const depth = block.type === 'text' || block.type === 'code' ? countParents(open, block) : 0
     const [sibling] = open.splice(depth)
     const parent = open.at(-1)?.list.children.at(-1)
     const siblings = parent?.children ?? result

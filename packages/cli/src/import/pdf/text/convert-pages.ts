@@ -3,7 +3,7 @@ import type { RootContent } from 'mdast'
 import type { ImportTarget } from '#formats/documents'
 import type { PdfPage, TextRun } from '../pages/types.ts'
 import type { Dehyphenator } from './convert-lines.ts'
-import type { Bookmark, PdfHints, TextPage, Typography } from './types.ts'
+import type { Bookmark, CoverFields, PdfHints, TextPage, Typography } from './types.ts'
 import { createDehyphenator, guessLanguage } from '#compiler/prose'
 import { formatFrontmatter, serializeImported } from '#formats/mdast'
 import { buildLines, getLines } from './build-lines.ts'
@@ -18,7 +18,7 @@ import { measureTypography } from './typography.ts'
 
 interface Content {
   nodes: RootContent[]
-  author?: string
+  fields?: CoverFields
 }
 
 const RUN_OMISSIONS: [description: string, applies: (run: TextRun) => boolean][] = [
@@ -30,7 +30,8 @@ const RUN_OMISSIONS: [description: string, applies: (run: TextRun) => boolean][]
 
 function reportPages(pages: PdfPage[], target: ImportTarget): void {
   for (const { number, runs, figures } of pages) {
-    if (runs.length === 0 && figures.length === 0) target.reportOmission('pages without visible content', number)
+    const textless = figures.length > 0 ? 'pages that are only images' : 'pages without visible content'
+    if (runs.length === 0) target.reportOmission(textless, number)
 
     for (const [description, applies] of RUN_OMISSIONS) {
       if (runs.some(applies)) target.reportOmission(description, number)
@@ -53,13 +54,13 @@ function markProseFonts(pages: PdfPage[]): PdfPage[] {
 }
 
 function convertSlides(pages: TextPage[], typography: Typography, dehyphenate: Dehyphenator): Content {
-  const { slides, author } = buildSlides(pages, typography)
+  const { slides, fields } = buildSlides(pages, typography)
   const nodes = slides.flatMap((blocks, index) => {
     const needsBreak = index > 0 && blocks[0]!.type !== 'heading'
     return [...(needsBreak ? [createDirective('break')] : []), ...convertBlocks(blocks, dehyphenate)]
   })
 
-  return { nodes, author }
+  return { nodes, fields }
 }
 
 function convertArticle(
@@ -71,7 +72,7 @@ function convertArticle(
   const items = pages.flatMap(page => page.items)
   const { blocks, author } = findHeadings(groupBlocks(items, typography), typography.bodySize, bookmarks)
 
-  return { nodes: convertBlocks(blocks, dehyphenate), author }
+  return { nodes: convertBlocks(blocks, dehyphenate), fields: { author } }
 }
 
 export function convertPages(pdfPages: PdfPage[], { bookmarks, isHyphenated }: PdfHints, target: ImportTarget): string {
@@ -88,11 +89,12 @@ export function convertPages(pdfPages: PdfPage[], { bookmarks, isHyphenated }: P
 
   const prose = pages.flatMap(getLines).filter(line => !line.isCode)
   for (const [index, line] of prose.entries()) {
-    if (line.hasGap && prose[index + 1]?.hasGap) target.reportOmission('the alignment of text in columns', line.page)
+    if (line.hasGap && prose[index + 1]?.hasGap)
+      target.reportOmission('text in columns, which may be misaligned', line.page)
   }
 
   const dehyphenate = createDehyphenator(prose, isHyphenated)
-  const { nodes, author } = isSlides
+  const { nodes, fields } = isSlides
     ? convertSlides(pages, typography, dehyphenate)
     : convertArticle(pages, typography, dehyphenate, bookmarks)
   const definitions = footnotes.map(({ identifier, lines }): RootContent => {
@@ -101,7 +103,7 @@ export function convertPages(pdfPages: PdfPage[], { bookmarks, isHyphenated }: P
   })
 
   const frontmatter = formatFrontmatter({
-    author,
+    ...fields,
     lang: guessLanguage(prose.map(line => line.text).join(' ')),
     density: isSlides ? 'slides' : undefined,
     // Without headings, the result would be read as text that was pasted from a PDF.

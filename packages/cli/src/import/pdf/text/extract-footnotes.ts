@@ -2,7 +2,7 @@ import type { Footnote, Line, LineRun, TextPage } from './types.ts'
 import { createLine, dropCharacters, getLines } from './build-lines.ts'
 import { isSameSize } from './typography.ts'
 
-const RE_LABEL = /^(\d{1,3}|[*∗†‡§¶]{1,3})\.? ?(?=\S)/u
+const RE_LABEL = /^(\d{1,3}|[*∗†‡§¶]{1,3})(?:\.? |(?=\p{Lu}))(?=\S)/u
 const MAX_FOOTNOTE_SCALE = 0.95
 
 /** Finds a superscript with the footnote's label. One after a single letter or a digit is an exponent. */
@@ -25,7 +25,7 @@ function extractFromPage(page: TextPage, bodySize: number, footnotes: Footnote[]
 
     const [first] = line.runs
     const above = lines[index - 1]
-    const isSmall = line.size < bodySize * MAX_FOOTNOTE_SCALE
+    const isSmall = line.size < bodySize * MAX_FOOTNOTE_SCALE && !line.isCode
     // A wrapped line may start with a reference.
     const hasRaisedLabel = first!.script === 'sup' && !(above && !moved.has(above) && isNextLine(above, line))
 

@@ -2,6 +2,7 @@
 import type { Block, Figure, Line, ListMarker, TextBlock, Typography } from './types.ts'
 import { endsSentence, startsLowercase } from '#compiler/prose'
 import { RE_UNSPACED } from './build-lines.ts'
+import { findTables } from './find-tables.ts'
 import { findListMarker } from './list-markers.ts'
 import { isSameSize, roundSize } from './typography.ts'
 
@@ -74,6 +75,8 @@ function isSplitWord(last: Line, line: Line, context: Context): boolean {
 /** Whether a line is the next of a block, directly below it. */
 function continuesBelow(block: TextBlock, line: Line, context: Context): boolean {
   const last = block.lines.at(-1)!
+  if (last.hasGap && line.hasGap && !context.justified.has(last)) return false
+
   const distance = line.baseline - last.baseline
   const hasChangedWeight = line.isBold !== last.isBold && (line.isBold || block.lines.every(above => above.isBold))
 
@@ -165,7 +168,7 @@ export function groupBlocks(items: (Line | Figure)[], typography: Typography): B
     if (!isAside) open = block
   }
 
-  return blocks
+  return findTables(blocks)
 }
 
 /** Inline code and small capitals can outweigh the rest of a line. */

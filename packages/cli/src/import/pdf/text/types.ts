@@ -45,7 +45,7 @@ export interface ListMarker {
 }
 
 export interface TextBlock {
-  type: 'text' | 'code' | 'heading'
+  type: 'text' | 'code' | 'heading' | 'table'
   lines: [Line, ...Line[]]
   marker?: ListMarker
   /** Of a heading. The title has 1. */
@@ -77,4 +77,9 @@ export interface PdfHints {
   bookmarks: Bookmark[]
   /** It was made by a program that hyphenates by default. */
   isHyphenated?: boolean
+}
+
+export interface CoverFields {
+  subtitle?: string
+  author?: string
 }

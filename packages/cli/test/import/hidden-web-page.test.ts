@@ -1,6 +1,6 @@
 import { symlinkSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { buildReadingView, compile } from '#compiler'
 import { createSvg } from '../remote-images/image-server.ts'
 import { createSampleWebPage, PROSE } from './create-sample-web-page.ts'
@@ -131,6 +131,16 @@ it.each(UNKNOWN_MARKUP)('hides and lists what a page may not show: %s', async ma
   expect(omissions).toContain('slide: hide start')
   expect(readingView).toContain('Publicafter')
   expect(deck + readingView + omissions).not.toContain('ZQ')
+})
+
+it.each(['{{#include a.txt}}', '--8&lt;-- "a.txt"', '{! a.txt !}'])('includes no file for the code %s', async code => {
+  const { markdown } = await importArticle(`<pre class="language-js">${code}</pre>`)
+  const findText = vi.fn()
+  const { text, warnings, notices } = compile(markdown, { file: 'page.md', findText })
+
+  expect(findText).not.toHaveBeenCalled()
+  expect(text).toContain('a.txt')
+  expect([...warnings, ...notices]).toEqual([])
 })
 
 it("reads no image outside the page's folder", async () => {

@@ -76,9 +76,10 @@ it.each([
   'Note: a',
   '%% a %%',
   '{{ a }}',
+  '[12] [3, 4](a) [5]: b',
   '$$a$$',
 ])('keeps %s as text', async text => {
-  const { markdown } = await importArticle(`<hr><p>${text}</p><p>Next.</p><hr>`)
+  const { markdown } = await importArticle(`<h2>Eggs</h2><hr><p>${text}</p><p>Next.</p><hr>`)
   const { passages } = buildReadingView(markdown, { file: 'page.md' })
   const html = passages.map(({ bodyHtml }) => bodyHtml).join('')
 

@@ -3,7 +3,7 @@ import type { Handle, State } from 'hast-util-to-mdast'
 import type { Html, Nodes, Parents, PhrasingContent, RootContent } from 'mdast'
 import type { Formula } from './html-marks.ts'
 import { defaultHandlers } from 'hast-util-to-mdast'
-import { createText } from '#compiler/source'
+import { createText, resolveCodeLanguage } from '#compiler/source'
 import { isLocalPath } from '#compiler/utils'
 import { RE_FORMULA_MARK, RE_MARK, UNKNOWN_MARK } from './html-marks.ts'
 import { convertTable, flattenBlocks } from './html-tables.ts'
@@ -84,7 +84,8 @@ function convertCode(state: State, pre: Element): RootContent {
   if (state.inTable) return { type: 'inlineCode', value: code.value.replace(/\s+/g, ' ') }
 
   const [language] = [pre, ...pre.children].flatMap(node => (node as Element).properties?.dataLang ?? [])
-  return { ...code, lang: /^[\w+#-]+$/.exec(String(language ?? ''))?.[0] }
+  // A name such as `exercise` would make it something other than code.
+  return { ...code, lang: resolveCodeLanguage(String(language ?? '')) }
 }
 
 /** An italic line below an image is its caption. */

@@ -1,6 +1,6 @@
-import type { Emphasis, Html, Parents, Root, RootContent, Text } from 'mdast'
+import type { Code, Emphasis, Html, Parents, Root, RootContent, Text } from 'mdast'
 import type { Handle, Info, Options, State, Unsafe } from 'mdast-util-to-markdown'
-import { toMarkdown } from 'mdast-util-to-markdown'
+import { defaultHandlers, toMarkdown } from 'mdast-util-to-markdown'
 import remarkGfm from 'remark-gfm'
 import { unified } from 'unified'
 import { hasMergedCells, RE_SPEAKER_LINE, separateNestedList } from '#compiler/source'
@@ -22,9 +22,13 @@ const DIALECT_SYNTAX: Unsafe[] = [
 
 /** Dialect rules ignore backslash escapes, and `\[` and `\(` open a formula, so these become character references. */
 const ENCODED = [...'$\\{^~%=+:@-?!/[]()<`']
+/** The bracket of `[12]` or `[3, 4]`, unless a link or attributes could follow. */
+const RE_CITATION = /&#x5B;(?=\d[\d, –]*\](?![([:{]))/g
+const RE_INCLUDE = /\{\{#|-8<-|[!*]\}\s*?$/m
 
 function serializeText(node: Text, _: Parents | undefined, state: State, info: Info): string {
-  return state.safe(node.value, { ...info, encode: ENCODED })
+  const text = state.safe(node.value, { ...info, encode: ENCODED })
+  return `${text}${info.after}`.replace(RE_CITATION, '[').slice(0, -info.after.length || undefined)
 }
 
 /** Also escapes the colon of "Note:" and "Speaker notes:", which may follow the label's bold. */
@@ -33,6 +37,12 @@ function serializePublicText(node: Text, parent: Parents | undefined, state: Sta
   const isLabel =
     RE_SPEAKER_LINE.test(text) || /^\s*notes?\s?:/i.test(text) || (info.before === '*' && /^\s?:/.test(text))
   return isLabel ? text.replace(':', '\\:') : text
+}
+
+/** Without `literal`, a line that looks like an include would publish one of the author's files. */
+function serializeCode(node: Code, parent: Parents | undefined, state: State, info: Info): string {
+  const meta = node.meta ?? (RE_INCLUDE.test(node.value) ? 'literal' : undefined)
+  return defaultHandlers.code({ ...node, meta, lang: node.lang || (meta && 'text') }, parent, state, info)
 }
 
 /** Uses the Markdown delimiter between spaces, where it is unambiguous, and otherwise the HTML element. */
@@ -75,6 +85,7 @@ export function serializeImported(children: RootContent[], { hasNoteLabels = fal
     handlers: {
       text: hasNoteLabels ? serializeText : serializePublicText,
       html: Object.assign(serializeHtml, { peek: ({ value }: Html) => value.charAt(0) }),
+      code: serializeCode,
       break: () => '<br>',
       strong: createMarkHandler('strong', '**'),
       emphasis: createMarkHandler('em', '*'),

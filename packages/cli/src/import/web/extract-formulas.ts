@@ -4,8 +4,8 @@ import type { Formula } from '#formats/web-page'
 import { MathMLToLaTeX } from 'mathml-to-latex'
 import { createFormulaMark, UNKNOWN_MARK } from '#formats/web-page'
 
-const RENDERED_FORMULA = '.katex, .mwe-math-element, mjx-container, math, img.latex'
-const DISPLAY_FORMULA = '.katex-display *, [display="block"], [display="true"]'
+const RENDERED_FORMULA = '.katex, .mwe-math-element, mjx-container, math, img.latex, d-math, dt-math'
+const DISPLAY_FORMULA = '.katex-display *, [display="block"], [display="true"], [block]'
 const MATHJAX_OUTPUT = '[class^="MathJax"], [class^="mjx-chtml"]'
 const VERBATIM = new Set(['pre', 'code', 'kbd', 'samp', 'script', 'style', 'svg'])
 /** No alternative passes another opening delimiter, so an unclosed one costs little. */
@@ -13,6 +13,9 @@ const RE_TEX =
   /\$\$((?:[^$]|\$(?!\$)){1,5000})\$\$|\\\[((?:[^\\]|\\[^[\]]){1,5000})\\\]|(\\begin\{(equation|align|eqnarray|gather|multline)(\*?)\}[\s\S]{1,5000}?\\end\{\4\5\})|\\\(((?:[^\\]|\\[^()]){1,5000})\\\)|(?<!\\)\$([^$]{1,1000})\$(?!\d)/g
 
 function readTex(element: Element): string | undefined {
+  // Distill's elements contain the TeX itself.
+  if (element.matches('d-math, dt-math') && element.children.length === 0) return element.textContent
+
   const math = element.localName === 'math' ? element : element.querySelector('math')
   const source =
     math?.querySelector('annotation[encoding="application/x-tex"]')?.textContent ??

@@ -57,8 +57,7 @@ function listPairs(words: string[]): string[] {
 }
 
 export function comparePassages(page: Element, article: Element): ComparedPassage[] {
-  const articleWords = listPassages(article).map(listWords)
-  const known = new Set(articleWords.flatMap(words => [...words, ...listPairs(words)]))
+  const known = new Set(listPassages(article).map(listWords).flatMap(listPairs))
 
   return listPassages(page).flatMap(passage => {
     const words = listWords(passage)

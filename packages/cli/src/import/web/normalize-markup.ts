@@ -1,7 +1,7 @@
 /** Rewrites the markup of site generators and old pages in the form that Markdown has. */
 
 const LINE_NUMBERS = '.gutter, .rouge-gutter, .linenos, pre .lineno, pre .ln, .lntd:has(.lnt)'
-const RE_LANGUAGE = /(?:^|\s)(?:language-|lang-|highlight-(?:source-)?(?!er)|sourceCode |brush: ?)([\w+#-]+)/
+const RE_LANGUAGE = /(?:^|\s)(?:language-|lang-|hl-|highlight-(?:source-)?(?!er)|sourceCode |brush: ?)([\w+#-]+)/
 const RE_NO_LANGUAGE = /^(?:plaintext|default|none|fallback)$/
 
 function renameElement(element: Element, name: string): void {
@@ -30,7 +30,7 @@ function unwrapLayoutTables(body: Element): void {
 
 function labelCode(pre: Element): void {
   const code = pre.querySelector('code') ?? pre
-  const wrapper = pre.parentElement?.closest('div:is([class*="language-"], [class*="highlight-"])')
+  const wrapper = pre.parentElement?.closest('div:is([class*="language-"], [class*="highlight-"], [class*=" hl-"])')
   const classes = [code, pre, wrapper].map(element => element?.getAttribute('class')).join(' ')
 
   const language = code.getAttribute('data-lang') ?? pre.getAttribute('data-language') ?? RE_LANGUAGE.exec(classes)?.[1]

@@ -1,4 +1,5 @@
 import type { DefuddleResponse } from 'defuddle'
+import { parseDate } from '#compiler/source'
 import { isLocalPath, parseLanguageTag } from '#compiler/utils'
 import { RE_MARK } from '#formats/web-page'
 
@@ -43,7 +44,7 @@ export function createFrontmatter(
     title: heading || metadata.title,
     author: metadata.author,
     // Hugo gives a page without a date the year 1.
-    date: metadata.published.replace(/^0001.*|(?<=^\d{4}-\d\d-\d\d)[T ].*/, ''),
+    date: parseDate(metadata.published.replace(/^0001.*|T\d.*/, '')),
     lang: parseLanguageTag(document.documentElement.getAttribute('lang') ?? metadata.language),
   }
   return Object.fromEntries(

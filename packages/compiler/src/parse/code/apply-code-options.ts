@@ -31,6 +31,8 @@ export function applyCodeOptions(blocks: RootContent[]): RootContent[] {
 
 function applyOptions(code: Code): Code {
   const options = createOptionReader(code)
+  // It has already kept the block's includes as text.
+  options.take(['literal'])
 
   // A diagram reads its clicks from `meta`, and shows no line of its source.
   if (/^\W*(?:language-)?mermaid\b/i.test(code.lang ?? '')) {

@@ -50,6 +50,7 @@ export function resolveIncludes(blocks: RootContent[], body: BodyContext): RootC
 }
 
 function resolveNode(node: Nodes, context: IncludeContext): Nodes[] | undefined {
+  if (node.type === 'code' && node.meta === 'literal') return undefined
   if (node.type === 'code' && /\{\{#|-8<-|\{[!*]/.test(node.value)) return includeInCode(node, context)
   if (node.type === 'code' && node.data?.options) return [includeInFence(node, context)]
   if (node.type === 'text' && node.value.includes(INCLUDE_START)) return [includeInText(node, context)]

@@ -2,6 +2,7 @@ import type { Slide } from '../src/model/slide.ts'
 import { describe, expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'
 import { toPlainText } from '../src/model/nodes.ts'
+import { getSlideBlocks } from '../src/model/slide.ts'
 
 const LIST = '- The leader sends heartbeats\n- A follower times out\n- A majority elects it'
 const LONG_LIST = [LIST, LIST, LIST].join('\n')
@@ -111,4 +112,30 @@ it.each([
   const article = `---\ntitle: Raft\ndensity: ${density}\n---\n\n## Votes\n\n${LIST}\n\n~~~mermaid\n${source}\n~~~\n`
 
   expect(listPositions(compile(article, { file: 'a.md', diagrams }).slides.slice(1, -1))).toEqual(positions)
+})
+
+describe('a section with an image and density slides', () => {
+  const PAUSE = '<!-- slide: pause -->'
+  const SQUARE = '![](900x900.png)'
+
+  it.each([
+    ['before its image', [LIST, PAUSE, WIDE], { pictureAt: 'bottom', blockClicks: [1], pictureClick: 1 }],
+    ['after its image', [WIDE, PAUSE, LIST], { pictureAt: 'top', blockClicks: [0] }],
+    ['in the text above its image', [LIST, PAUSE, 'One wins.', SQUARE], { blockClicks: [1], pictureClick: 1 }],
+    ['on both sides of its image', [LIST, PAUSE, SQUARE, PAUSE, 'One wins.'], { blockClicks: [1, 1], pictureClick: 1 }],
+    ['after a formula', [LIST, '$$n = 2f + 1$$', PAUSE, SQUARE], { blockClicks: [2], pictureClick: 1 }],
+  ])('stays one slide with a pause %s', (_, blocks, props) => {
+    const slides = compileSlides(blocks.join('\n\n'))
+
+    expect(slides).toMatchObject([{ layout: 'picture-text', props }])
+    expect('pictureClick' in slides[0]!.props).toBe('pictureClick' in props)
+  })
+
+  it('stays one slide with paragraphs that leave a wide image no height', () => {
+    const paragraphs = Array.from({ length: 6 }, (_, index) => `Server ${index} votes.`)
+    const [slide, ...others] = compileSlides([...paragraphs, '![](1600x700.png)'].join('\n\n'))
+
+    expect(others).toEqual([])
+    expect(toPlainText(getSlideBlocks(slide!))).toContain(paragraphs.join(''))
+  })
 })

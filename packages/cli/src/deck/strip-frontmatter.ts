@@ -13,7 +13,7 @@ export const PODIUM_KEYS =
   denseCode description footnoteHeight formulaScale framed gallery grid highlights itemClicks kicker kind missing nameSize night
   opensChapter pictureWidth prompt qrCode revealsAnswer rightChoices section sections sideWidth size source subtitle textSize
   titleSize updated endLink finalClaim keyStep slideCredit callouts drawingWidth rowHeight fullDrawing
-  pictureAt slidevRoot`)
+  pictureAt pictureClick slidevRoot`)
 /** Slidev passes other keys to the layout's root element as attributes. These have an effect there. */
 const RE_ATTRIBUTE = /^(?:class|style|id|dir|role|(?:data|aria)-.+)$/
 

@@ -37,8 +37,14 @@ export function shrinksImage(slide: Slide, language: string): boolean {
   return isAutomatic && isShrunkByText(parseContent(getPlacedBlocks(slide)), getSlideSpace(slide, language))
 }
 
+/** Whether only the pauses in the text beside an image fix the layout, so that the image can still move. */
+function hasPausedText(slide: Slide): boolean {
+  return slide.layout === 'picture-text' && !slide.isVerbatim && !hasFixedLayout({ ...slide, body: [] })
+}
+
 /** Lists the layouts to try. A fallback layout that the author requested has no rivals. */
 function listCandidates(slide: Slide, requested: LayoutName | undefined): LayoutName[] {
+  if (hasFixedLayout(slide)) return hasPausedText(slide) ? [slide.layout] : []
   // The minimap needs the corner of the standard frame.
   if (slide.layout === requested || slide.config.actor || slide.config.picture) return [slide.layout]
   const names = LAYOUT_NAMES.filter(layout => getRole({ layout }) === getRole(slide))
@@ -47,7 +53,6 @@ function listCandidates(slide: Slide, requested: LayoutName | undefined): Layout
 
 /** Gives a slide the first layout that shows all its content. Returns undefined if there is none. */
 export function arrangeSlide(slide: Slide, language: string): Slide | undefined {
-  if (hasFixedLayout(slide)) return undefined
   const content = parseContent(getPlacedBlocks(slide))
   const space = getSlideSpace(slide, language)
   const requested = slide.config.layout

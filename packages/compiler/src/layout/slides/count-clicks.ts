@@ -5,6 +5,7 @@ import { sum } from '../../model/sum.ts'
 import { findNodes } from '../../model/tree.ts'
 import { splitAtClicks } from '../../text/click-markers.ts'
 import { LAYOUTS } from '../layouts/registry.ts'
+import { listClickBlocks } from './pauses.ts'
 
 /** Only the renderer knows a Mermaid diagram's steps, and a drawing that failed to load may have any number. */
 function hasUnknownClicks(block: RootContent): boolean {
@@ -30,7 +31,7 @@ export function countSlideClicks(slide: Slide): number | undefined {
   const { itemClicks = 0, revealsAnswer } = slide.props
   const steps = [Number(itemClicks), ...blocks.flatMap(listFigureClicks)]
   const stepClicks = LAYOUTS[slide.layout].sharesClicks ? Math.max(...steps) : sum(steps)
-  const pauses = slide.body.filter(({ data }) => data?.startsClick).length
+  const pauses = listClickBlocks(slide).filter(({ data }) => data?.startsClick).length
 
   return stepClicks + pauses + (revealsAnswer ? 1 : 0)
 }

@@ -4,6 +4,8 @@ import type { Slide } from '../../model/slide.ts'
 import type { SlideContext } from './create-slide.ts'
 import { isImageBlock, isNotesOnly } from '../../model/blocks.ts'
 import { withData } from '../../model/nodes.ts'
+import { getMinFormulaWidth } from '../../text/math/wrap-formula.ts'
+import { body, columns } from '../../text/measure/geometry.ts'
 import { arrangeSlide } from '../fit/arrange-slide.ts'
 import { fitsBeside } from '../fit/fit-comparison.ts'
 import { fitsOnOneSlide } from '../fit/fit-slide.ts'
@@ -16,18 +18,25 @@ import { placeBlocks } from '../layouts/registry.ts'
 /** In px. The labels of a smaller plot can't be read. */
 const MIN_IMAGE_HEIGHT = 220
 
-/** Gives one image and its text the layout that is made for them, if that shows all the text. */
-function placeWithText(slide: Slide, blocks: RootContent[], language: string): Slide | undefined {
-  const isTextOnly = blocks.every(({ type }) => type === 'paragraph' || type === 'list')
-  if (!isTextOnly || blocks.filter(isImageBlock).length > 1) return undefined
+function suitsTextColumn(block: RootContent): boolean {
+  if (block.type === 'math') return getMinFormulaWidth(block.data) * body.size <= columns.text
+  return block.type === 'paragraph' || block.type === 'list'
+}
 
-  const placed = placeBlocks(slide, blocks)
-  return arrangeSlide(placed, language) && placed
+/** Puts one image with its text, lists and narrow formulas. Any of them can appear on a click. */
+function placeWithText(slide: Slide, blocks: RootContent[]): Slide | undefined {
+  const images = blocks.filter(isImageBlock)
+  const text = blocks.filter(block => !isImageBlock(block))
+  if (images.length > 1 || !text.every(suitsTextColumn)) return undefined
+
+  return { ...slide, layout: 'picture-text', body: text, slots: [{ name: 'picture', nodes: images }] }
 }
 
 /** Puts the text before and after in a caption and a closing line, and the blocks between them beside the image. */
 function placeBesideImage(slide: Slide, blocks: RootContent[]): Slide | undefined {
-  const { lead, figures, closing } = parseContent(blocks)
+  const content = parseContent(blocks)
+  // Without other blocks, the text itself goes beside the image.
+  const { lead, figures, closing } = content.figure ? { lead: [], figures: blocks, closing: [] } : content
   const [images, others] = [figures.filter(isImageBlock), figures.filter(block => !isImageBlock(block))]
   // A column can't appear on a click.
   if (images.length > 1 || others.length === 0 || figures.some(({ data }) => data?.startsClick)) return undefined
@@ -77,6 +86,8 @@ export function keepSectionWhole(empty: Slide, blocks: RootContent[], context: S
 export function keepOnOneSlide(slide: Slide, blocks: RootContent[], language: string): Slide | undefined {
   if (!blocks.some(isImageBlock)) return keepInOneStack(slide, blocks)
 
-  const beside = placeWithText(slide, blocks, language) ?? placeBesideImage(slide, blocks)
-  return beside && fitsOnOneSlide(beside, language) ? beside : undefined
+  const withText = placeWithText(slide, blocks)
+  if (withText && arrangeSlide(withText, language)) return withText
+
+  return [placeBesideImage(slide, blocks), withText].find(placed => placed && fitsOnOneSlide(placed, language))
 }

@@ -60,10 +60,29 @@ export function buildSlidesWithPauses(
   return slides
 }
 
-/** Lists the indexes of the body blocks at which a click starts, for the layout. */
+/** Lists the body and the image beside it, in the order in which they appear. An outline's image is always visible. */
+export function listClickBlocks({ body, slots, isVerbatim }: Slide): RootContent[] {
+  const [image] = isVerbatim ? [] : (slots.find(({ name }) => name === 'picture')?.nodes ?? [])
+  if (!image) return body
+
+  const position = body.filter(({ data }) => (data?.order ?? 0) < (image.data?.order ?? 0)).length
+  return body.toSpliced(position, 0, image)
+}
+
+/** Tells the layout at which body blocks a click starts, and which click shows the image. */
 export function addBlockClicks(slides: Slide[]): Slide[] {
   return slides.map(slide => {
-    const blockClicks = slide.body.flatMap(({ data }, index) => (data?.startsClick ? [index] : []))
-    return blockClicks.length > 0 ? { ...slide, props: { ...slide.props, blockClicks } } : slide
+    const blockClicks: number[] = []
+    let bodyIndex = 0
+    let pictureClick = 0
+
+    for (const block of listClickBlocks(slide)) {
+      if (block.data?.startsClick) blockClicks.push(bodyIndex)
+      if (block === slide.body[bodyIndex]) bodyIndex++
+      else pictureClick = blockClicks.length
+    }
+
+    if (blockClicks.length === 0) return slide
+    return { ...slide, props: { ...slide.props, blockClicks, ...(pictureClick > 0 && { pictureClick }) } }
   })
 }

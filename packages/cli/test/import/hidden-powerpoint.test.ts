@@ -40,8 +40,10 @@ const writeGroup = (shape: string, attributes = '', frame: Frame = [0, 0, 720, 5
 /** Returns the slides without their notes, and the reading view. */
 function publish(markdown: string): string {
   const options = { file: 'pond.md' }
-  const slides = compile(markdown, options).slides.map(({ frontmatter, content }) => [frontmatter, content])
-  return JSON.stringify([slides, buildReadingView(markdown, options)])
+  const slides = compile(markdown, options).text.replaceAll(/^<!--\n[\s\S]*?\n-->$/gm, '')
+  expect(slides).toContain('# Pond life')
+
+  return slides + JSON.stringify(buildReadingView(markdown, options))
 }
 
 describe("text that a slide doesn't show", () => {

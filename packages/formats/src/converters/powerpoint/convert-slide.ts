@@ -36,11 +36,10 @@ const FOOTER_TYPES = ['dt', 'ftr', 'sldNum', 'hdr']
 const MAX_TITLE_LENGTH = 80
 /** The share of the slide's height in which a text box can be the title. */
 const TITLE_BAND = 0.25
+/** A figure shows how these look, and nothing else of them. */
 const OMISSIONS: Partial<Record<ShapeKind, string>> = {
-  chart: 'chart',
-  smartart: 'SmartArt',
-  object: 'embedded object',
-  ink: 'ink',
+  media: 'video or sound',
+  object: 'content of an embedded object',
 }
 
 const isFooter = ({ placeholder = '' }: SourceShape) => FOOTER_TYPES.includes(placeholder)
@@ -91,10 +90,8 @@ function splitAtClicks(lines: Line[], { id }: SourceShape, { animations, report 
 
 async function convertShape(shape: SourceShape, context: SlideContext): Promise<SlideItem[]> {
   const { element, kind, box, textBox = box } = shape
-  const { slide, animations, report } = context
+  const { slide, animations } = context
   const click = animations.getClick(shape.id)
-  const omission = OMISSIONS[kind]
-  if (omission) report(omission)
 
   if (kind === 'picture' || kind === 'media') {
     const image = await convertPicture(findChild(element, 'blipFill', 'a:blip'), box, slide, context)
@@ -144,8 +141,10 @@ function createHiddenRange(blocks: RootContent[], { report }: SlideContext): Roo
 
 function reportOmissions({ slide, animations, report }: SlideContext): void {
   if (animations.hasOtherEffects) report('animation other than an entrance')
-  if (listLeaves(slide.shapes).some(({ kind }) => kind === 'media')) report('video or sound')
   if (slide.relationships.some(({ type }) => type === 'comments')) report('comments')
+  listLeaves(slide.shapes)
+    .flatMap(({ kind }) => OMISSIONS[kind] ?? [])
+    .forEach(description => report(description))
 }
 
 export async function convertSlide(slide: SourceSlide, services: SlideServices): Promise<ConvertedSlide> {

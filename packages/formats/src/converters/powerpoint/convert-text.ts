@@ -42,7 +42,7 @@ export interface Line extends WordParagraph {
 
 const RE_MONOSPACE = /courier|consolas|\bmono\b|menlo|monaco|lucida console|\bcode\b/i
 const RE_CODE_LINE = /[{}]\s*$|\)\s*;\s*$|^\s*(?:#include|def \w+\(|\/\/)/
-const RE_SENTENCE = /^\s*\p{Lu}[\p{L},’]*(?: \S+)? \p{Ll}+,? \p{Ll}+ \p{Ll}+[ .]/u
+const RE_SENTENCE = /^\s*\p{Lu}.*? \p{Ll}+,? \p{Ll}+ \p{Ll}+[ .]/u
 const RE_NUMBERING = /^(alpha|roman)?(Lc|Uc)?.*?(ParenBoth|ParenR)?$/
 const TWIPS_PER_LEVEL = 720
 
@@ -130,6 +130,11 @@ function findBullet({ sources }: SourceParagraph): Element | undefined {
   return sources.flatMap(getChildren).find(child => /^a:bu(?:None|Char|AutoNum|Blip)$/.test(getName(child)))
 }
 
+function isTabulated({ runs }: SourceParagraph): boolean {
+  const text = runs.map(({ text }) => text).join('')
+  return text.trim().includes('\t')
+}
+
 /** Converts and numbers the paragraphs. */
 export function readLines(paragraphs: SourceParagraph[], context: TextContext): Line[] {
   const counters: ({ scheme: string; count: number } | undefined)[] = []
@@ -152,6 +157,8 @@ export function readLines(paragraphs: SourceParagraph[], context: TextContext): 
   }
 
   const spansByParagraph = paragraphs.map(paragraph => convertRuns(paragraph, context))
+  if (paragraphs.filter(isTabulated).length > 1) context.report('alignment of columns with tabs')
+
   const words = spansByParagraph.flat().filter(hasWords)
   const isAllBold = paragraphs.length > 1 && words.every(({ marks }) => marks.includes('strong'))
 

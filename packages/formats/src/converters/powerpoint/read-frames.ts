@@ -6,7 +6,7 @@ import type { SourceShape, SourceSlide } from './types.ts'
 import { getBounds, getCenter, listCorners, rotatePoint } from '../../pptx/boxes.ts'
 import { findChild, findChildren, getChildren } from '../office/xml.ts'
 import { estimateText } from './estimate-text.ts'
-import { findFillChild, readPaint } from './read-paint.ts'
+import { findFillChild, readPaint, UNKNOWN_PAINT } from './read-paint.ts'
 import { readInherited, readParagraphs, readShapeParagraphs } from './read-paragraphs.ts'
 import { findTarget } from './read-presentation.ts'
 import { EMU_PER_POINT, findInherited, readFlag } from './read-shapes.ts'
@@ -15,9 +15,6 @@ export interface FilledFrame extends TextFrame {
   /** A cell's. */
   paint?: Paint
 }
-
-/** A built-in table style that the file names without defining it. */
-const UNKNOWN_STYLE: Paint = { opacity: 1, isExact: false }
 
 export function findTable({ element }: SourceShape): Element | undefined {
   return findChild(element, 'a:graphic', 'a:graphicData', 'a:tbl')
@@ -73,7 +70,8 @@ function readCellFrames(table: Element, shape: SourceShape, slide: SourceSlide):
       rotation: 0,
       properties: [properties],
       themeFont,
-      paint: !fill && styleId && !style ? UNKNOWN_STYLE : readPaint(fill ?? findChild(style, 'a:tblBg'), slide),
+      // A file may name a built-in style without defining it.
+      paint: !fill && styleId && !style ? UNKNOWN_PAINT : readPaint(fill ?? findChild(style, 'a:tblBg'), slide),
     }
   }
 

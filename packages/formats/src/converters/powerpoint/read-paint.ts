@@ -21,7 +21,7 @@ export interface Paint {
 
 export type Painter = (point: Point) => Paint | undefined
 
-export interface PaintContext extends Pick<SlideServices, 'readThumbnail'> {
+interface PaintContext extends Pick<SlideServices, 'readThumbnail'> {
   slide: SourceSlide
   /** The slide, layout or master that has the fill. */
   part: XmlPart

@@ -57,7 +57,7 @@ export function readPlainText(element: Element): string {
     .trim()
 }
 
-export function readPlaceholderType(shape: Element): string | undefined {
+function readPlaceholderType(shape: Element): string | undefined {
   const placeholder = findPlaceholderElement(shape)
   return placeholder && (placeholder.getAttribute('type') || 'obj')
 }

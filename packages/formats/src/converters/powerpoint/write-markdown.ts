@@ -1,5 +1,6 @@
 /** Writes the converted slides as one article. */
 import type { Paragraph, RootContent } from 'mdast'
+import type { Box } from '../../pptx/types.ts'
 import type { ImportTarget } from '../import-target.ts'
 import type { SlideBlock } from './arrange-items.ts'
 import type { ConvertedSlide } from './convert-slide.ts'
@@ -11,7 +12,15 @@ import { createRaw } from './arrange-items.ts'
 
 type RenderedFigures = Map<Figure, Paragraph[]>
 
+interface Cover {
+  subtitle: string
+  image?: string
+  hasOtherImages: boolean
+}
+
 const MAX_SUBTITLE_LENGTH = 250
+/** In points. A smaller picture is a logo or an icon. */
+const MIN_COVER_IMAGE_WIDTH = 200
 const MAX_IMAGES_IN_ROW = 4
 /** A wider image would be too small to read beside another. */
 const MAX_ASPECT_IN_ROW = 2.5
@@ -28,9 +37,14 @@ function resolveBlock(block: SlideBlock, figures: RenderedFigures): RootContent[
   return [block.type === 'picture' ? { type: 'paragraph', children: [block.image] } : block]
 }
 
+function getImageBox(block: SlideBlock): Box | undefined {
+  if (block.type === 'figure') return block.figure.box
+  return block.type === 'picture' ? block.box : undefined
+}
+
 function fitsInRow(block: SlideBlock): boolean {
-  const box = block.type === 'figure' ? block.figure.box : block.type === 'picture' && block.box
-  return box && box.width <= MAX_ASPECT_IN_ROW * box.height
+  const box = getImageBox(block)
+  return box !== undefined && box.width <= MAX_ASPECT_IN_ROW * box.height
 }
 
 /** Puts adjacent images on one line, so that they share a slide. */
@@ -56,9 +70,11 @@ function writeSection({ title, layout, isHidden, privateBlocks }: ConvertedSlide
 }
 
 /** Returns undefined if the slide has more than a cover can hold. */
-function readCover({ title, layout }: ConvertedSlide, body: RootContent[]) {
-  const images = body.filter(isImage)
-  const texts = body.filter(block => !isImage(block) && block.type !== 'html')
+function readCover({ title, layout, body }: ConvertedSlide, figures: RenderedFigures): Cover | undefined {
+  const isLarge = (block: SlideBlock) => (getImageBox(block)?.width ?? 0) >= MIN_COVER_IMAGE_WIDTH
+  const blocks = body.flatMap(block => resolveBlock(block, figures))
+  const images = blocks.filter(isImage)
+  const texts = blocks.filter(block => !isImage(block) && block.type !== 'html')
   const lines = texts.flatMap(block =>
     block.type === 'paragraph' ? groupAdjacent(block.children, ({ type }) => type === 'break') : [],
   )
@@ -66,7 +82,14 @@ function readCover({ title, layout }: ConvertedSlide, body: RootContent[]) {
 
   const isPlain = texts.every(({ type }) => type === 'paragraph') && subtitle.length <= MAX_SUBTITLE_LENGTH
   if (title.length === 0 || !isPlain || (layout !== 'title' && images.length > 0)) return undefined
-  return { subtitle, images }
+
+  const [node] =
+    body
+      .filter(isLarge)
+      .flatMap(block => resolveBlock(block, figures))
+      .find(isImage)?.children ?? []
+  const image = node?.type === 'image' ? node.url : undefined
+  return { subtitle, image, hasOtherImages: images.length > (image ? 1 : 0) }
 }
 
 export function writeMarkdown(
@@ -75,19 +98,13 @@ export function writeMarkdown(
   report: ImportTarget['reportOmission'],
 ): string {
   const first = slides.find(({ isHidden }) => !isHidden)
-  const cover =
-    first &&
-    readCover(
-      first,
-      first.body.flatMap(block => resolveBlock(block, figures)),
-    )
-  const [image, ...otherImages] = cover?.images.map(({ children }) => children[0]) ?? []
-  if (first && otherImages.length > 0) report('further pictures on the cover', first.number)
+  const cover = first && readCover(first, figures)
+  if (cover?.hasOtherImages) report('logo or further picture on the cover', first?.number)
 
   const frontmatter = formatFrontmatter({
     title: first && toPlainText(first.title),
     subtitle: cover?.subtitle,
-    image: image?.type === 'image' ? image.url : undefined,
+    image: cover?.image,
     density: 'slides',
   })
   const coverNotes = first && cover ? serializeImported(first.privateBlocks) : ''

@@ -33,6 +33,8 @@ export function readAnimations(slide: SourceSlide): Animations {
   const timing = findChild(slide.root, 'timing') ?? findChild(slide.root, 'AlternateContent', 'Choice', 'timing')
   const sequences = timing ? findDescendants(timing, ['seq']) : []
   const effects = new Map<string, Effect[]>()
+  const addEffects = (id: string, added: Effect[]) =>
+    effects.set(id, [...new Set([...(effects.get(id) ?? []), ...added])])
   let hasOtherEffects = false
   let click = 0
 
@@ -43,14 +45,14 @@ export function readAnimations(slide: SourceSlide): Animations {
       if (node.getAttribute('nodeType') === 'clickEffect') click++
       const effect = readEffect(node, click)
       if (effect.type !== 'mediacall' && (!isMain || effect.type !== 'entr')) hasOtherEffects = true
-      effects.getOrInsert(findDescendants(node, ['spTgt'])[0]?.getAttribute('spid') ?? '', []).push(effect)
+      addEffects(findDescendants(node, ['spTgt'])[0]?.getAttribute('spid') ?? '', [effect])
     }
   }
 
   // A group's members move with it.
   function inherit({ id, children }: SourceShape): void {
     for (const child of children) {
-      effects.getOrInsert(child.id, []).push(...(effects.get(id) ?? []))
+      addEffects(child.id, effects.get(id) ?? [])
       inherit(child)
     }
   }

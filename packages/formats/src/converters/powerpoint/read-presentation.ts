@@ -49,7 +49,10 @@ export function readPresentation(bytes: Uint8Array): Presentation {
     archive,
     box: { x: 0, y: 0, width, height },
     slidePaths: slideIds.map(id => getTarget(main, getAttribute(id, 'r:id')?.value) ?? ''),
-    readSharedPart: path => sharedParts.getOrInsertComputed(path, () => readPart(archive, path)),
+    readSharedPart(path) {
+      if (!sharedParts.has(path)) sharedParts.set(path, readPart(archive, path))
+      return sharedParts.get(path)
+    },
   }
 }
 

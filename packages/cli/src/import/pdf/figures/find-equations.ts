@@ -4,7 +4,8 @@ import { getGap, getHeight, intersect, sharesColumn, unite } from '../pages/boxe
 import { splitWhere } from './group-text.ts'
 
 const RE_MATH_FONT = /math|symbol|^(?:cm|lm|eu|tx|px|rtx|rpx|ntx|mt)-?(?:mi|sy|ex)|^ms[ab]m/i
-const RE_RELATION = /[=<>≤≥≈≠≡∝∈⊂⊆→←⇒⇔∑∏∫]/
+/** It includes symbols that the PDF has no text for. */
+const RE_RELATION = /[\uFFFD=<>≤≥≈≠≡∝∈⊂⊆→←⇒⇔∑∏∫]/
 const RE_WORD = /[\p{Script=Latin}\p{Script=Cyrillic}]{4,}/gu
 const RE_BULLET = /^[•◦▪■▶►‣–\uE000-\uF8FF]/
 
@@ -37,7 +38,7 @@ export function findEquations(phrases: Phrase[]): Phrase[][] {
 
     const column = [...prose].filter(line => sharesColumn(line, box)).sort((a, b) => getGap(a, box) - getGap(b, box))
     const isInline = [...prose].some(line => getHeight(intersect(line, box)) > size / 3 && getGap(line, box) < size)
-    return !isInline && (column.length === 0 || box.left > unite(column.slice(0, 3)).left + size)
+    return !isInline && (column.length === 0 || box.left > unite(column.slice(0, 3)).left + 1.8 * size)
   }
 
   // A paragraph's short last line may be followed by a formula.

@@ -1,8 +1,9 @@
 import type { ImportTarget } from '#formats/documents'
+import type { InkedRun } from '../pages/join-glyphs.ts'
 import type { ScannedPage } from '../pages/scan-page.ts'
 import type { Box, PageFigure, PdfPage, TextRun } from '../pages/types.ts'
-import type { FigureRegion } from './find-figures.ts'
-import { getHeight, getWidth, intersect, pad, sharesColumn } from '../pages/boxes.ts'
+import type { FigureRegion } from './page-parts.ts'
+import { getArea, getHeight, getWidth, intersect, pad, sharesColumn } from '../pages/boxes.ts'
 import { drawGlyphs } from '../pages/draw-glyphs.ts'
 import { addBullets } from './add-bullets.ts'
 import { toRows } from './group-text.ts'
@@ -17,10 +18,14 @@ const MARGIN = 2
 /** A larger PNG is probably a photo. */
 const MAX_PNG_BYTES = 600_000
 
-async function saveCrop(page: ScannedPage, region: Box, target: ImportTarget): Promise<string> {
+async function saveCrop(page: ScannedPage, region: Box, prose: InkedRun[], target: ImportTarget): Promise<string> {
   const box = intersect(pad(region, MARGIN), { left: 0, top: 0, right: page.width, bottom: page.height })
   const scale = Math.min(MAX_WIDTH / getWidth(box), MAX_HEIGHT / getHeight(box), MAX_PAGE_WIDTH / page.width)
-  const { canvas } = await drawGlyphs(page.view, { scale, box }, index => !page.hiddenGlyphs.has(index))
+
+  // The edge of the crop would cut through the lines next to it.
+  const outside = prose.filter(({ ink }) => getArea(intersect(ink, box)) < 0.99 * getArea(ink))
+  const blanked = new Set(outside.flatMap(run => run.glyphIndexes)).union(page.hiddenGlyphs)
+  const { canvas } = await drawGlyphs(page.view, { scale, box }, index => !blanked.has(index))
 
   const png = await canvas.encode('png')
   return png.length > MAX_PNG_BYTES
@@ -33,11 +38,8 @@ function findRunIndex(region: Box, runs: TextRun[]): number {
   const above = runs.filter(run => run.baseline < region.top + run.size / 2 && !run.isRotated)
   const inColumn = above.filter(run => sharesColumn(run, region))
   const nearest = (inColumn.length > 0 ? inColumn : above).toSorted((a, b) => a.baseline - b.baseline).at(-1)
-  if (!nearest)
-    return Math.max(
-      0,
-      runs.findIndex(run => sharesColumn(run, region)),
-    )
+  const firstInColumn = runs.findIndex(run => sharesColumn(run, region))
+  if (!nearest) return Math.max(0, firstInColumn)
 
   // A short last line may end to the left of a centred figure.
   const isLeftAbove = (run?: TextRun): boolean =>
@@ -52,16 +54,14 @@ export async function saveFigures(page: ScannedPage, regions: FigureRegion[], ta
   const taken = new Set(
     regions.flatMap(({ labels, caption }) => [...labels, ...caption]).flatMap(phrase => phrase.runs),
   )
-  const runs = addBullets(
-    page.runs.filter(run => !taken.has(run)),
-    page.graphics,
-  )
+  const prose = page.runs.filter(run => !taken.has(run))
+  const runs = addBullets(prose, page.graphics)
   const figures: PageFigure[] = []
 
   for (const { labels, caption, ...region } of regions) {
     figures.push({
       ...region,
-      url: await saveCrop(page, region, target),
+      url: await saveCrop(page, region, prose, target),
       caption: toRows(caption).map(row => row.flatMap(phrase => phrase.runs)),
       rows: region.kind === 'table' ? toRows(labels).map(row => row.map(phrase => phrase.text)) : [],
       runIndex: findRunIndex(region, runs),

@@ -9,6 +9,7 @@ export interface PageLink extends Box {
 /** A run with the bounds of its outlines, which a formula's tall signs extend. */
 export interface InkedRun extends TextRun {
   ink: Box
+  glyphIndexes: number[]
 }
 
 /** In ems. */
@@ -129,6 +130,7 @@ export function joinGlyphs(glyphs: Glyph[], spaces: Set<number>, uncertain: Set<
       isRotated,
       isUncertain: uncertain.has(last),
       ink,
+      glyphIndexes: members.map(glyph => glyph.index),
     }
   })
 }

@@ -95,7 +95,7 @@ function getOutline(glyph: ShownGlyph, font: PdfjsFont, page: PDFPageProxy): num
   }
 
   if (font.isType3Font || font.missingFile) {
-    const width = glyph.width * fontMatrix[0]!
+    const width = glyph.unicode.trim() ? glyph.width * fontMatrix[0]! : 0
     return /[\p{L}\p{N}]/u.test(glyph.unicode) ? [0, 0, width, 0.5] : [0, -0.2, width, 0.6]
   }
 
@@ -135,15 +135,18 @@ export function placeGlyphs(
     const y = b * penX + d * penY + f
     state.advance += (width + spacing) * horizontalScale
 
+    const outline = getOutline(glyph, font, page)
+    const hasInk = glyph.isInFont && outline[2]! > outline[0]!
     return {
-      text: glyph.unicode,
+      // Some fonts call every symbol a space.
+      text: hasInk && !glyph.unicode.trim() ? '\uFFFD' : glyph.unicode,
       x,
       y,
       angle,
       width: Math.abs(width * stretch),
       size,
       font: styles.getOrInsertComputed(font, describeFont),
-      ink: transformRect(getOutline(glyph, font, page), [...glyphToPage, x, y]),
+      ink: transformRect(outline, [...glyphToPage, x, y]),
       isUnpainted: state.renderingMode === INVISIBLE_MODE,
     }
   })

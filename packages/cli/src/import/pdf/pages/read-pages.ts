@@ -53,13 +53,9 @@ export async function readPages(pdf: PDFDocumentProxy, target: ImportTarget): Pr
   const style = measureDocument(scans)
   const pages: PdfPage[] = []
   for (const scan of scans) {
-    const page = await saveFigures(scan, hasText ? findFigures(scan, style, target) : [], target)
+    pages.push(await saveFigures(scan, hasText ? findFigures(scan, style, target) : [], target))
     scan.view.page.cleanup()
-    pages.push(page)
     await yieldToProgress()
-
-    if (page.runs.some(run => run.text.includes('\uFFFD')))
-      target.reportOmission('symbols that the PDF has no text for, shown as \uFFFD', page.number)
   }
   return pages
 }

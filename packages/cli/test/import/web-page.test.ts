@@ -81,7 +81,7 @@ it.each([
 ])('keeps %s as text', async text => {
   const { markdown } = await importArticle(`<h2>Eggs</h2><hr><p>${text}</p><p>Next.</p><hr>`)
   const { passages } = buildReadingView(markdown, { file: 'page.md' })
-  const html = passages.map(({ bodyHtml }) => bodyHtml).join('')
+  const html = passages.map(({ titleHtml, bodyHtml }) => titleHtml + bodyHtml).join('')
 
   expect(html).toContain(/slide: hide|Speaker notes/.exec(text)?.[0] ?? text)
   expect(html).toContain('Next.')
@@ -148,6 +148,7 @@ it.each([
     'until its scripts run',
   ],
   ['', 'shows no text'],
+  ['<p>'.repeat(250_000), 'more than 250,000 elements'],
   ['<div>'.repeat(999), 'nested more than'],
 ])('explains a page that it cannot read (%#)', async (html, message) => {
   await expect(importWebPage(writePage(html))).rejects.toThrow(message)

@@ -3,7 +3,7 @@ import type { Handle, Info, Options, State, Unsafe } from 'mdast-util-to-markdow
 import { defaultHandlers, toMarkdown } from 'mdast-util-to-markdown'
 import remarkGfm from 'remark-gfm'
 import { unified } from 'unified'
-import { hasMergedCells, RE_SPEAKER_LINE, separateNestedList } from '#compiler/source'
+import { hasMergedCells, RE_SPEAKER_LINE, separateNestedList, toPlainText } from '#compiler/source'
 /** Serializes imported content so that its text stays text in every Markdown dialect that the compiler reads. */
 import { serializeMergedTable } from './serialize-merged-table.ts'
 
@@ -34,8 +34,9 @@ function serializeText(node: Text, _: Parents | undefined, state: State, info: I
 /** Also escapes the colon of "Note:" and "Speaker notes:", which may follow the label's bold. */
 function serializePublicText(node: Text, parent: Parents | undefined, state: State, info: Info): string {
   const text = serializeText(node, parent, state, info)
-  const isLabel =
-    RE_SPEAKER_LINE.test(text) || /^\s*notes?\s?:/i.test(text) || (info.before === '*' && /^\s?:/.test(text))
+  const [first, second] = parent?.children ?? []
+  const line = node === second && first?.type === 'strong' ? toPlainText(first) + text : text
+  const isLabel = RE_SPEAKER_LINE.test(line) || /^\s*notes?\s?:/i.test(text)
   return isLabel ? text.replace(':', '\\:') : text
 }
 

@@ -28,6 +28,8 @@ const PAGE: ResourceType = {
 }
 /** A browser stops nesting at 512. Each later step takes time in proportion to the depth. */
 const MAX_DEPTH = 200
+/** Each takes about 5 kB of memory. */
+const MAX_ELEMENTS = 250_000
 const META_SEARCH_BYTES = 65_536
 const ENCODINGS_BY_BOM = { efbbbf: 'utf-8', fffe: 'utf-16le', feff: 'utf-16be' }
 const RE_CHARSET = /charset\s*=\s*(?:["']\s*)?([\w:.-]+)/i
@@ -79,10 +81,13 @@ function decodePage(bytes: Buffer, contentType: string | undefined, target: Impo
 /** linkedom repairs unclosed and misplaced tags differently from a browser, so it gets HTML that needs no repair. */
 function parsePage(html: string): Document {
   let depth = 0
+  let count = 0
   const treeAdapter = {
     ...defaultTreeAdapter,
     onItemPop: () => void depth--,
     onItemPush() {
+      if (++count > MAX_ELEMENTS)
+        throw new UserError(`it has more than ${MAX_ELEMENTS.toLocaleString('en')} elements. ${PAGE.fixIfTooLarge}`)
       if (++depth > MAX_DEPTH)
         throw new UserError(`its elements are nested more than ${MAX_DEPTH} deep. Close its open tags`)
     },

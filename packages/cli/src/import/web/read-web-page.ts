@@ -86,5 +86,12 @@ export async function readWebPage(
     target.reportOmission(
       'content that is collapsed or may be invisible, now between "slide: hide start" and "hide end"',
     )
-  return convertWebArticle(html, formulas, frontmatter)
+
+  try {
+    return convertWebArticle(html, formulas, frontmatter)
+  } catch (error) {
+    // The converter passes an element's children as arguments, of which there can be about 120,000.
+    if (error instanceof RangeError) throw new UserError('it has too many paragraphs. Import one chapter at a time')
+    throw error
+  }
 }

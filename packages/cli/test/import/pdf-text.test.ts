@@ -1,5 +1,6 @@
 import type { PageFigure, PdfPage, TextRun } from '../../src/import/pdf/pages/types.ts'
 import type { Bookmark } from '../../src/import/pdf/text/types.ts'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { convertPages } from '../../src/import/pdf/text/convert-pages.ts'
 
@@ -259,4 +260,34 @@ it('makes one slide of each page, without the steps of an overlay', () => {
     '<!-- slide: break -->',
     '- Any questions?',
   ])
+})
+
+it('keeps every word of a page once, whatever its layout', async () => {
+  const line = fc.record({
+    prefix: fc.constantFrom('', '• ', '1. ', '(a) ', 'The '),
+    suffix: fc.constantFrom('', '.', ':', ' and so on until the line is as wide as a column'),
+    distance: fc.integer({ min: 8, max: 30 }),
+    left: fc.constantFrom(50, 60, 80, 320),
+    size: fc.constantFrom(8, 10, 14, 24),
+    font: fc.constantFrom(...(['Roman', 'Bold', 'Italic', 'Mono'] as const)),
+    isUncertain: fc.boolean(),
+  })
+
+  const property = fc.property(fc.array(line, { minLength: 1, maxLength: 12 }), fc.boolean(), (lines, isLandscape) => {
+    let baseline = 100
+    const runs = lines.flatMap(({ prefix, suffix, distance, ...style }, index) => {
+      baseline += distance
+      return setLine(baseline, [`${prefix}word${index}x${suffix}`, style])
+    })
+
+    const { markdown } = convert([runs], isLandscape ? { width: 720, height: 500 } : {})
+    const visible = markdown.replaceAll(/<!-- slide: hide start -->.*?<!-- slide: hide end -->/gs, '')
+
+    for (const [index, { isUncertain }] of lines.entries()) {
+      expect(markdown.split(`word${index}x`)).toHaveLength(2)
+      expect(visible.includes(`word${index}x`)).toBe(!isUncertain)
+    }
+  })
+
+  await fc.assert(property)
 })

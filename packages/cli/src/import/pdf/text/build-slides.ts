@@ -5,6 +5,7 @@ import { getLines } from './build-lines.ts'
 import { arrangeCover, findLargest } from './find-cover.ts'
 import { canBeHeading, markHeading } from './find-headings.ts'
 import { groupBlocks } from './group-blocks.ts'
+import { findListMarker } from './list-markers.ts'
 import { getBlockText, isText } from './text-blocks.ts'
 
 /** A landscape handout has room for more lines. */
@@ -47,22 +48,29 @@ function isDivider({ items: [only, ...others] }: TextPage, next: TextPage): bool
 
 function findTitle(blocks: Block[], page: TextPage, isFirst: boolean, bodySize: number): TextBlock | undefined {
   const candidates = blocks.filter(isText).filter(block => canBeHeading(block) && !block.lines[0].isUncertain)
-  const atTop = candidates.filter(({ lines: [line] }) => line.baseline - line.size < page.height * TITLE_AREA)
-  const largest = findLargest(
-    isFirst || (blocks.length <= MAX_DIVIDER_BLOCKS && atTop.length === 0) ? candidates : atTop,
-  )
-  const line = largest?.lines[0]
+  if (isFirst) return findLargest(candidates)
 
-  return line && (isFirst || line.size > bodySize * 1.05 || (line.isBold && !largest.marker)) ? largest : undefined
+  const large = candidates.filter(
+    ({ lines: [line], marker }) => line.size > bodySize * 1.05 || (line.isBold && !marker),
+  )
+  const atTop = large
+    .filter(({ lines: [line] }) => line.baseline - line.size < page.height * TITLE_AREA)
+    .toSorted((a, b) => a.lines[0].baseline - b.lines[0].baseline)
+
+  return atTop[0] ?? (blocks.length <= MAX_DIVIDER_BLOCKS ? findLargest(large) : undefined)
 }
 
-/** A slide's content stream has the order in which its shapes were stacked, so a figure goes above the text below it. */
+/** A slide's content stream has the order in which its shapes were stacked, so figures are placed by position. */
 function placeFigures(page: TextPage): TextPage['items'] {
   const lines = getLines(page)
   const figures = page.items.filter(item => item.type === 'figure').toSorted((a, b) => a.top - b.top)
-  const figuresAbove = Map.groupBy(figures, ({ right, bottom }) =>
-    lines.find(line => line.baseline > bottom && line.left < right),
-  )
+  // One that is beside a list comes last, so that it doesn't split the list.
+  const figuresAbove = Map.groupBy(figures, ({ top, bottom }) => {
+    const isBeside = lines.some(
+      line => line.baseline > top + line.size && line.baseline < bottom && findListMarker(line),
+    )
+    return isBeside ? undefined : lines.find(line => line.baseline > bottom)
+  })
 
   return [...lines.flatMap(line => [...(figuresAbove.get(line) ?? []), line]), ...(figuresAbove.get(undefined) ?? [])]
 }

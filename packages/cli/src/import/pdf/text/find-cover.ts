@@ -39,7 +39,9 @@ export function findCover(blocks: Block[], headings: TextBlock[]): Cover {
   })
 
   const inOpening = new Set(opening)
-  const title = findLargest(headings.filter(block => inOpening.has(block)))
+  const title = findLargest(
+    headings.filter(block => inOpening.has(block) && !RE_FIRST_SECTION.test(getBlockText(block))),
+  )
   if (!title) return { blocks: [] }
 
   const next = firstPage[opening.length] ?? texts[opening.length]

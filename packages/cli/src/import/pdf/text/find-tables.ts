@@ -4,7 +4,7 @@ import { createLine } from './build-lines.ts'
 import { isText } from './text-blocks.ts'
 
 /** In em. */
-const MIN_CELL_GAP = 1.2
+const MIN_CELL_GAP = 1
 const MIN_ROWS = 3
 
 export function splitCells({ runs, size, page }: Line): Line[] {

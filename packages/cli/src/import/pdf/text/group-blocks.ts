@@ -55,10 +55,12 @@ function isFull(line: Line, next: Line, { margins, justified }: Context): boolea
   return justified.has(line) || (line.right + wordWidth > margin && isWide)
 }
 
-function isMidSentence(last: Line, line: Line, context: Context): boolean {
-  const width = context.margins.get(last)! - last.left
-  return !endsSentence(last) && startsLowercase(line) && last.right - last.left > width * 0.6
+/** Whether a line is long and leaves its sentence open. */
+function isUnfinished(line: Line, { margins }: Context): boolean {
+  return !endsSentence(line) && line.right - line.left > (margins.get(line)! - line.left) * 0.6
 }
+
+const isMidSentence = (last: Line, line: Line, context: Context) => isUnfinished(last, context) && startsLowercase(line)
 
 function isTight(last: Line, line: Line, { getLeading }: Context): boolean {
   return isBelow(line, last) && line.baseline - last.baseline < getLeading(line.size) + line.size * 0.2
@@ -87,7 +89,8 @@ function continuesBelow(block: TextBlock, line: Line, context: Context): boolean
   if (hasChangedWeight && (endsSentence(last) || !isFull(last, line, context))) return false
 
   const isHeading = (line.size > context.bodySize * 1.1 || (line.isBold && last.isBold)) && !/[.!?]$/.test(last.text)
-  const isHanging = block.marker && Math.abs(line.left - block.marker.textLeft) < line.size && !endsSentence(last)
+  const isHanging =
+    block.marker && Math.abs(line.left - block.marker.textLeft) < line.size && isUnfinished(last, context)
   const isInNarrowBox = startsLowercase(line) && !startsLowercase(block.lines[0]) && !endsSentence(last)
   if (isHeading || isHanging || isInNarrowBox) return true
 

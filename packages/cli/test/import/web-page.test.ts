@@ -81,7 +81,7 @@ it.each([
 ])('keeps %s as text', async text => {
   const { markdown } = await importArticle(`<h2>Eggs</h2><hr><p>${text}</p><p>Next.</p><hr>`)
   const { passages } = buildReadingView(markdown, { file: 'page.md' })
-  const html = passages.map(({ titleHtml, bodyHtml }) => titleHtml + bodyHtml).join('')
+  const html = passages.map(({ leadHtml, bodyHtml }) => leadHtml + bodyHtml).join('')
 
   expect(html).toContain(/slide: hide|Speaker notes/.exec(text)?.[0] ?? text)
   expect(html).toContain('Next.')

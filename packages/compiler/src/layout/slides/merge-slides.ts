@@ -219,8 +219,8 @@ function mergeBesideImage(a: Slide, b: Slide, language: string): Slide | undefin
   const [figure] = imageSlide.slots[0]?.nodes ?? []
   if (figure && isImageBlock(figure) && isPanorama(figure)) {
     // A diagram keeps its stage.
-    const isDiagram = figure.children[0].data?.drawing !== undefined
-    return !isDiagram && arrangeSlide(merged, language)?.props.pictureAt ? merged : undefined
+    if (figure.children[0].data?.drawing || getTextLength(merged.body) > MAX_TEXT_LENGTH) return undefined
+    return arrangeSlide(merged, language)?.props.pictureAt ? merged : undefined
   }
 
   const fits =

@@ -131,6 +131,13 @@ describe('a section with an image and density slides', () => {
     expect('pictureClick' in slides[0]!.props).toBe('pictureClick' in props)
   })
 
+  it('keeps its title on every slide if it must be split', () => {
+    const slides = compileSlides([LONG_LIST, LONG_LIST, '![Diagram from slide 7](1600x300.png)'].join('\n\n'))
+
+    expect(slides.at(-1)!.layout).toBe('picture')
+    expect(toPlainText(slides.at(-1)!.title)).toMatch(/^Votes/)
+  })
+
   it('stays one slide with paragraphs that leave a wide image no height', () => {
     const paragraphs = Array.from({ length: 6 }, (_, index) => `Server ${index} votes.`)
     const [slide, ...others] = compileSlides([...paragraphs, '![](1600x700.png)'].join('\n\n'))

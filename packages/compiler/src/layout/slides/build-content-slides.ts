@@ -33,7 +33,7 @@ export function buildContentSlides(blocks: RootContent[], input: SectionInput): 
 
   // The introduction would otherwise repeat the cover's title.
   const needsTitle = (section.isContinued || isIntroduction(input)) && !section.isNamed
-  return assignContinuationTitles(slides, context.language, needsTitle)
+  return assignContinuationTitles(slides, context, needsTitle)
 }
 
 /** Breaks at pauses and hidden text. With `density: slides`, tries to keep the section on one slide. */

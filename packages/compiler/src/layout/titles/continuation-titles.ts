@@ -1,6 +1,7 @@
 import type { Image, Paragraph, PhrasingContent, RootContent } from 'mdast'
 import type { SlideConfig } from '../../model/deck-config.ts'
 import type { Slide } from '../../model/slide.ts'
+import type { SlideContext } from '../slides/create-slide.ts'
 import { findLinks, isImageBlock, isLabel, isProse } from '../../model/blocks.ts'
 import { createText, toPlainText } from '../../model/nodes.ts'
 import { getSlideBlocks, isParagraph } from '../../model/slide.ts'
@@ -18,7 +19,12 @@ import { getCodeTitle } from './code-title.ts'
  * heading above the title. Any other keeps the heading. The section's question and notes stay on its first slide only.
  * With `isFirstContinuation`, the first slide also continues a section and has no title from the author.
  */
-export function assignContinuationTitles(slides: Slide[], language: string, isFirstContinuation = false): Slide[] {
+export function assignContinuationTitles(
+  slides: Slide[],
+  context: SlideContext,
+  isFirstContinuation: boolean,
+): Slide[] {
+  const { article, language } = context
   const retitled = slides.map((slide, i) => removeRepeatedTitle(retitleAt(slide, i), language))
   return retitled.map((slide, i) =>
     prefixDiagramTitle(slide, retitled[slides.findIndex(other => isSameDiagram(other, slides[i]!))]),
@@ -27,7 +33,10 @@ export function assignContinuationTitles(slides: Slide[], language: string, isFi
   function retitleAt(slide: Slide, i: number): Slide {
     if (i === 0) return isFirstContinuation ? retitle(slide) : slide
     if (slide.id !== slides[0]!.id) return slide
-    return retitle({ ...slide, config: toContinuationConfig(slide.config) })
+
+    const continued = { ...slide, config: toContinuationConfig(slide.config) }
+    // The author wrote the heading as the title of all this content.
+    return article.meta.density === 'slides' ? continued : retitle(continued)
   }
 }
 

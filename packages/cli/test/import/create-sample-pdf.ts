@@ -6,7 +6,7 @@ type Dictionary = Parameters<PDFContext['flateStream']>[1] & object
 
 export interface SamplePage {
   /**
-   * Operators of a content stream. They may use the fonts `Roman`, `Bold`, `Mono` and `Symbol`, the graphics state
+   * Operators of a content stream. They may use the fonts `Roman`, `Bold`, `Mono` and `Greek`, the graphics state
    * `Clear`, the hidden layer `Off`, and the image `Stripes`, whose left half is blue and whose right half is red.
    */
   content: string[]
@@ -45,8 +45,8 @@ async function createResources(pdf: PDFDocument): Promise<PDFRef> {
   const layer = context.register(context.obj({ Type: 'OCG', Name: PDFString.of('Answers') }))
   catalog.set(PDFName.of('OCProperties'), context.obj({ OCGs: [layer], D: { OFF: [layer] } }))
 
-  const { Helvetica: Roman, HelveticaBold: Bold, Courier: Mono, Symbol } = StandardFonts
-  const fonts = Object.entries({ Roman, Bold, Mono, Symbol }).map(([key, font]) => [
+  const { Helvetica: Roman, HelveticaBold: Bold, Courier: Mono, Symbol: Greek } = StandardFonts
+  const fonts = Object.entries({ Roman, Bold, Mono, Greek }).map(([key, font]) => [
     key,
     pdf.embedStandardFont(font).ref,
   ])

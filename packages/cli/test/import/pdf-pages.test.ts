@@ -96,6 +96,14 @@ describe('figures', () => {
     expect(target.omissions).toContain('2: logos, backgrounds and small drawings')
   })
 
+  it('list a formula that is drawn within a line', async () => {
+    const target = createRecordingTarget()
+    const content = [writeText('Let', 40, 400), '60 400 m 68 409 l 76 400 l s', writeText('be small.', 80, 400)]
+    await read(await createPdf([{ content }]), target)
+
+    expect(target.omissions).toContain('1: formulas or icons that are drawn within a line')
+  })
+
   it('leave prose in a box', async () => {
     expect(await readPage([writeBox(30, 370, 300, 60, '0.8 0.8 1'), ABOVE])).toMatchObject({
       runs: [{ text: PROSE }],
@@ -118,7 +126,7 @@ describe('figures', () => {
   })
 
   it('include an equation on its own line', async () => {
-    const { runs, figures } = await readPage([ABOVE, writeText('a = b + g', 150, 370, { font: 'Symbol' }), BELOW])
+    const { runs, figures } = await readPage([ABOVE, writeText('a = b + g', 150, 370, { font: 'Greek' }), BELOW])
 
     expect(runs).toHaveLength(2)
     expect(figures).toMatchObject([{ kind: 'equation', runIndex: 1 }])

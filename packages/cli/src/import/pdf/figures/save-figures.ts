@@ -3,10 +3,10 @@ import type { InkedRun } from '../pages/join-glyphs.ts'
 import type { ScannedPage } from '../pages/scan-page.ts'
 import type { Box, PageFigure, PdfPage, TextRun } from '../pages/types.ts'
 import type { FigureRegion } from './page-parts.ts'
-import { getArea, getHeight, getWidth, intersect, pad, sharesColumn } from '../pages/boxes.ts'
+import { getArea, getHeight, getWidth, intersect, isMostlyIn, pad, sharesColumn } from '../pages/boxes.ts'
 import { drawGlyphs } from '../pages/draw-glyphs.ts'
-import { addBullets } from './add-bullets.ts'
 import { toRows } from './group-text.ts'
+import { addBullets, hasInlineDrawing } from './inline-graphics.ts'
 
 /** In px. */
 const MAX_WIDTH = 1600
@@ -55,9 +55,12 @@ export async function saveFigures(page: ScannedPage, regions: FigureRegion[], ta
     regions.flatMap(({ labels, caption }) => [...labels, ...caption]).flatMap(phrase => phrase.runs),
   )
   const prose = page.runs.filter(run => !taken.has(run))
-  const runs = addBullets(prose, page.graphics)
-  const figures: PageFigure[] = []
+  const leftOver = page.graphics.filter(graphic => !regions.some(region => isMostlyIn(graphic, region)))
+  const runs = addBullets(prose, leftOver)
+  const number = page.view.page.pageNumber
+  if (hasInlineDrawing(runs, leftOver)) target.reportOmission('formulas or icons that are drawn within a line', number)
 
+  const figures: PageFigure[] = []
   for (const { labels, caption, ...region } of regions) {
     figures.push({
       ...region,
@@ -69,5 +72,5 @@ export async function saveFigures(page: ScannedPage, regions: FigureRegion[], ta
   }
 
   figures.sort((a, b) => a.runIndex - b.runIndex || a.top - b.top)
-  return { number: page.view.page.pageNumber, width: page.width, height: page.height, runs, figures }
+  return { number, width: page.width, height: page.height, runs, figures }
 }

@@ -2,7 +2,7 @@ import type { Glyph } from './place-glyphs.ts'
 import type { Box, TextRun } from './types.ts'
 import { isMostlyIn, unite } from './boxes.ts'
 
-export interface PageLink extends Box {
+interface PageLink extends Box {
   url: string
 }
 

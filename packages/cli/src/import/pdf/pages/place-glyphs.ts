@@ -6,7 +6,7 @@ import type { Box, RunFont } from './types.ts'
 import { transformRect } from './boxes.ts'
 
 /** The part of pdf.js's `FontFaceObject` that is used here. It has no published type. */
-export interface PdfjsFont {
+interface PdfjsFont {
   name?: string
   fontMatrix?: number[]
   bbox?: number[]

@@ -1,6 +1,6 @@
 import type { Graphic } from '../pages/find-graphics.ts'
 import type { TextRun } from '../pages/types.ts'
-import { getHeight, getWidth } from '../pages/boxes.ts'
+import { getGap, getHeight, getWidth, isMostlyIn } from '../pages/boxes.ts'
 
 function isBulletOf(mark: Graphic, { left, baseline, size }: TextRun): boolean {
   const isSmall = Math.max(getWidth(mark), getHeight(mark)) < 0.7 * size + 3
@@ -23,4 +23,21 @@ export function addBullets(runs: TextRun[], graphics: Graphic[]): TextRun[] {
     const mark = isLineStart ? graphics.find(graphic => isBulletOf(graphic, run)) : undefined
     return mark ? [{ ...run, text: '• ', left: mark.left, right: mark.right, url: undefined }, run] : [run]
   })
+}
+
+/** Whether a line has an icon or a formula that is drawn, as MathJax's are, and so is missing from its text. */
+export function hasInlineDrawing(runs: TextRun[], graphics: Graphic[]): boolean {
+  function isOnLine(graphic: Graphic, run: TextRun): boolean {
+    const middle = (graphic.top + graphic.bottom) / 2
+    const hasTextSize = getHeight(graphic) > run.size / 2 && getHeight(graphic) < 2 * run.size
+    return hasTextSize && middle > run.top && middle < run.baseline && getGap(graphic, run) < run.size
+  }
+
+  return graphics.some(
+    graphic =>
+      graphic.kind !== 'rules' &&
+      runs.some(run => isOnLine(graphic, run)) &&
+      // It isn't a highlight, or a bullet that became a run.
+      !runs.some(run => isMostlyIn(run, graphic) || run.left === graphic.left),
+  )
 }

@@ -8,7 +8,7 @@ import { isLocalPath } from '#compiler/utils'
 import { RE_FORMULA_MARK, RE_MARK, UNKNOWN_MARK } from './html-marks.ts'
 import { convertTable, flattenBlocks } from './html-tables.ts'
 import { convertHtmlTree, createInlineHtml, parseHtmlFragment } from './html-to-mdast.ts'
-import { formatFrontmatter, serializeImported } from './serialize-markdown.ts'
+import { formatFrontmatter, serializeShown } from './serialize-markdown.ts'
 
 const CONTAINERS = ['list', 'listItem', 'blockquote', 'footnoteDefinition']
 const HIDE_START: Html = { type: 'html', value: '<!-- slide: hide start -->' }
@@ -172,5 +172,5 @@ export function convertWebArticle(
   })
   removeEmptyBlocks(tree)
   hideUnknownBlocks(tree)
-  return formatFrontmatter(frontmatter) + serializeImported(tree.children)
+  return formatFrontmatter(frontmatter) + serializeShown(tree.children)
 }

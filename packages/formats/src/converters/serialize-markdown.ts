@@ -25,6 +25,8 @@ const ENCODED = [...'$\\{^~%=+:@-?!/[]()<`']
 /** The bracket of `[12]` or `[3, 4]`, unless a link or attributes could follow. */
 const RE_CITATION = /&#x5B;(?=\d[\d, –]*\](?![([:{]))/g
 const RE_INCLUDE = /\{\{#|-8<-|[!*]\}\s*?$/m
+const RE_MARKER = /\bslide: ?(?:hide|skip)\b|<!-- ?(?:note|script):|%% [^\n]{1,500} %%/i
+const PUBLIC_DIRECTIVE: Html = { type: 'html', value: '<!-- slide: public -->' }
 
 function serializeText(node: Text, _: Parents | undefined, state: State, info: Info): string {
   const text = state.safe(node.value, { ...info, encode: ENCODED })
@@ -93,6 +95,16 @@ export function serializeImported(children: RootContent[], { hasNoteLabels = fal
       delete: createMarkHandler('del'),
     },
   })
+}
+
+/**
+ * Serializes what its original showed to everyone. A marker in that text is an example, so its block gets
+ * `slide: public`. A title such as "Instructor notes" still stops the outputs.
+ */
+export function serializeShown(children: RootContent[]): string {
+  const hasMarker = (block: RootContent) =>
+    block.type !== 'html' && RE_MARKER.test(block.type === 'code' ? block.value : toPlainText(block))
+  return serializeImported(children.flatMap(block => (hasMarker(block) ? [PUBLIC_DIRECTIVE, block] : block)))
 }
 
 /** Returns '' if no field has a value. */

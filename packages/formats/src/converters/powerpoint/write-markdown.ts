@@ -7,7 +7,7 @@ import type { ConvertedSlide } from './convert-slide.ts'
 import type { Figure } from './figures/types.ts'
 import { createText, toPlainText } from '#compiler/source'
 import { groupAdjacent } from '../office/spans-to-markdown.ts'
-import { formatFrontmatter, serializeImported } from '../serialize-markdown.ts'
+import { formatFrontmatter, serializeImported, serializeShown } from '../serialize-markdown.ts'
 import { createRaw } from './arrange-items.ts'
 
 type RenderedFigures = Map<Figure, Paragraph[]>
@@ -60,7 +60,7 @@ function resolveBody(body: SlideBlock[], figures: RenderedFigures): RootContent[
 
 function writeSection({ title, layout, isHidden, privateBlocks }: ConvertedSlide, body: RootContent[]): string {
   const isDivider = layout === 'secHead' && body.length === 0
-  return serializeImported([
+  return serializeShown([
     { type: 'heading', depth: 2, children: title },
     ...(isHidden ? [createRaw('<!-- slide: hide -->')] : []),
     ...(isDivider ? [createRaw('<!-- slide: layout section -->')] : []),

@@ -5,7 +5,7 @@ import type { PdfPage, TextRun } from '../pages/types.ts'
 import type { Dehyphenator } from './convert-lines.ts'
 import type { Bookmark, CoverFields, PdfHints, TextPage, Typography } from './types.ts'
 import { createDehyphenator, guessLanguage } from '#compiler/prose'
-import { formatFrontmatter, serializeImported } from '#formats/mdast'
+import { formatFrontmatter, serializeShown } from '#formats/mdast'
 import { buildLines, getLines } from './build-lines.ts'
 import { buildSlides, isPresentation, removeOverlays } from './build-slides.ts'
 import { convertBlocks, createDirective } from './convert-blocks.ts'
@@ -109,5 +109,5 @@ export function convertPages(pdfPages: PdfPage[], { bookmarks, isHyphenated }: P
     // Without headings, the result would be read as text that was pasted from a PDF.
     dialect: nodes.some(node => node.type === 'heading') ? undefined : 'gfm',
   })
-  return frontmatter + serializeImported([...nodes, ...definitions])
+  return frontmatter + serializeShown([...nodes, ...definitions])
 }

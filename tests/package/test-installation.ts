@@ -10,6 +10,9 @@ import { beforeAll, expect, it, onTestFailed, onTestFinished } from 'vitest'
 import { projectRoot, resolveProjectPath } from '#base/paths'
 import { readPdfText } from '../../packages/cli/src/export/pdf/read-pdf.ts'
 import { readPackageJson } from '../../packages/cli/src/package-json.ts'
+import { createSamplePdf } from '../../packages/cli/test/import/create-sample-pdf.ts'
+import { createSamplePowerPoint } from '../../packages/cli/test/import/create-sample-powerpoint.ts'
+import { createSampleWebPage } from '../../packages/cli/test/import/create-sample-web-page.ts'
 import { isFullRun } from '../../packages/compiler/test/sweep.ts'
 import { launchBrowser } from '../e2e/browser.ts'
 import { waitForSlide } from '../e2e/geometry.ts'
@@ -201,6 +204,24 @@ export function testFeatures({ directory, runPodium, present }: Installation): v
     expect(errors).toEqual({ console: [], failed: [], foreign: [] })
     const fonts = await page.evaluate(() => [...document.fonts].map(({ family, status }) => `${family} ${status}`))
     expect(fonts).toContain('KaTeX_Math loaded')
+  })
+
+  it('imports a PowerPoint deck, a PDF and a web page', async () => {
+    const samples = {
+      'deck.pptx': createSamplePowerPoint(),
+      'paper.pdf': await createSamplePdf(),
+      'page.html': createSampleWebPage(),
+    }
+    for (const [name, content] of Object.entries(samples)) {
+      await writeFile(join(directory, name), content)
+      await runPodium('import', name, '--output', 'imported/')
+    }
+
+    expect(readText(directory, 'imported/deck.md')).toContain('- Tadpoles grow legs')
+    expect(readText(directory, 'imported/paper.md')).toMatch(/Frogs lay their eggs[\s\S]*paper-images\/image-1\./)
+    expect(readText(directory, 'imported/page.md')).toContain('Frogs lay their eggs')
+    for (const name of ['deck', 'paper', 'page'])
+      await runPodium('check', `imported/${name}.md`, '--lang', 'en', '--strict')
   })
 
   it.runIf(isFullRun)('builds the talk’s own site (needs npm run test:full)', async () => {

@@ -3,10 +3,7 @@ import { importToMarkdown } from '../import/import-to-markdown.ts'
 
 export default defineSubcommand({
   name: 'import',
-  notes: [
-    'Writes `NAME.md` and the folder `NAME-images`, and lists what it left out. It never overwrites a file. Read the ' +
-      'result before you present or publish it.',
-  ],
+  notes: ['It never overwrites a file. Read the result before you publish it.'],
   examples: [
     ['podium import lecture.pptx', 'Write lecture.md and lecture-images/'],
     ['podium import paper.pdf -o talks/raft.md', 'Choose the name and the folder'],
@@ -23,7 +20,7 @@ export default defineSubcommand({
       type: 'string',
       alias: 'o',
       valueHint: 'path',
-      description: 'Markdown file, or its folder (default: NAME.md next to the file, or in this folder for a URL)',
+      description: 'Markdown file or folder (default: NAME.md beside the source)',
     },
     'download-images': { type: 'boolean', description: 'Download the remote images of a file' },
   },

@@ -2,6 +2,7 @@ import type { ImportTarget } from '#formats/documents'
 import { hash } from 'node:crypto'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { MAX_IMAGE_BYTES } from '../deck/image-lookup.ts'
 
 /** The pages of each kind of omission, by its description. */
 export type Omissions = Map<string, Set<number>>
@@ -29,6 +30,9 @@ export function createImportTarget(
       writeFileSync(join(draftFolder, newName), bytes)
       return newName
     })
+    if (bytes.length > MAX_IMAGE_BYTES)
+      reportOmission(`${name} is too large for a slide. Reduce it to ${MAX_IMAGE_BYTES / 1e6} MB`)
+
     return `${imageFolderName}/${name}`
   }
 

@@ -52,6 +52,15 @@ describe('runs', () => {
     expect(runs).toMatchObject([{ text: PROSE, left: 40, baseline: 100, isRotated: false }])
   })
 
+  it('include a letter with wide gaps', async () => {
+    const { runs } = await readPage([
+      writeText('aXb', 40, 400, { font: 'Greek', size: 20 }),
+      writeBox(53, 402, 12, 9, '1 1 1'),
+    ])
+
+    expect(getTexts(runs)).toEqual(['αΞβ'])
+  })
+
   it('include drawn bullets', async () => {
     const { runs } = await readPage([writeBox(40, 401, 4, 4), writeText('Eggs', 52, 400)])
 

@@ -24,7 +24,7 @@ function addRuledTable(rule: Graphic, parts: PageParts): void {
     if (hasParagraphs || parts.regions.some(region => getGap(region, box) < 0)) break
 
     const isListing = isCode(phrases) && toRows(phrases).every(row => row.length < 3)
-    if (isTabular(phrases) && !isListing) table = inside
+    if (rule.isGrid || (isTabular(phrases) && !isListing)) table = inside
     else if (table.length > 0) break
   }
 
@@ -39,11 +39,17 @@ function isBehindProse(graphic: Graphic, parts: PageParts): boolean {
   return proseArea > (graphic.kind === 'rules' ? 0 : getArea(graphic) / 4)
 }
 
-/** Frames below each other are notes or listings. Several that aren't aligned are a diagram. */
+/** Whether it is on a line of a paragraph, like a drawn formula. */
+function isWithinProse(graphic: Graphic, { prose, em }: PageParts): boolean {
+  return getHeight(graphic) < 2 * em && [...prose].some(block => isMostlyIn(graphic, pad(block, em / 4)))
+}
+
+/** Plain frames below each other are notes or listings. Several others are a diagram. */
 function isDiagram(members: Part[], em: number): boolean {
   const frames = members.filter(part => !isText(part) && getShortSide(part) > em)
   const isStacked = frames.every(frame => Math.abs(frame.left - frames[0]!.left) < em)
-  return frames.length > 2 && !isStacked && !isCode(getPhrases(members))
+  const hasGrid = frames.some(frame => !isText(frame) && frame.isGrid)
+  return frames.length > 2 && (hasGrid || (!isStacked && !isCode(getPhrases(members))))
 }
 
 /** A shaded table looks like a drawing, but its rows have equal numbers of cells. */
@@ -69,7 +75,7 @@ function addPicture(seed: Graphic, candidates: Part[], parts: PageParts): void {
 /** Adds bitmaps, drawings and ruled tables. */
 export function addUncaptioned(parts: PageParts): void {
   const { graphics, labels, em } = parts
-  const free = [...graphics].filter(graphic => !isBehindProse(graphic, parts))
+  const free = [...graphics].filter(graphic => !isBehindProse(graphic, parts) && !isWithinProse(graphic, parts))
   const seeds = free.filter(graphic => getArea(graphic) > 2 * em * em).sort((a, b) => getArea(b) - getArea(a))
 
   function addPictures(starts: Graphic[]): void {
@@ -79,7 +85,7 @@ export function addUncaptioned(parts: PageParts): void {
   }
 
   addPictures(seeds.filter(isPicture))
+  addPictures(seeds.filter(seed => !isPicture(seed) && getShortSide(seed) > em))
   for (const graphic of graphics)
     if (graphic.kind === 'rules' && getWidth(graphic) > 6 * em) addRuledTable(graphic, parts)
-  addPictures(seeds.filter(seed => !isPicture(seed) && getShortSide(seed) > em))
 }

@@ -11,13 +11,15 @@ import { groupText } from './group-text.ts'
 import { getPhrases, isPicture } from './page-parts.ts'
 
 const RE_LIST_ITEM = /^(?:[•◦▪■●○►▶‣–\uE000-\uF8FF]|\d{1,2}(?:\.\d{1,2})*[.)]? \p{Lu}\p{L})/u
+/** One of these says as much as several letters. */
+const RE_WIDE_CHARACTER = /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}]/gu
 
 function isProse(block: TextBlock, page: ScannedPage, { bodySize, isRunningLine }: DocumentStyle): boolean {
   const { phrases, size, text } = block
   if (block.captionOf || isRunningLine(phrases[0]!, page)) return true
   if (phrases[0]!.runs[0]!.isRotated) return false
 
-  const longest = Math.max(...phrases.map(phrase => phrase.text.length))
+  const longest = Math.max(...phrases.map(phrase => phrase.text.replace(RE_WIDE_CHARACTER, '__').length))
   if (size < 0.93 * bodySize) return longest > 45 && phrases.length > 2
 
   const isHeading = size > 1.15 * bodySize && longest > 15

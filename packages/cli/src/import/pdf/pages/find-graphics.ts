@@ -7,6 +7,8 @@ import { getContrast, toPixelBox } from './pixels.ts'
 export interface Graphic extends Box {
   /** `rules` has only lines that cross all of it: a rule, a frame, a filled box or a grid. */
   kind: 'bitmap' | 'drawing' | 'rules'
+  /** Vertical rules divide it into cells. */
+  isGrid?: boolean
   /** How many of its pixels are on an edge. It tells a repeated logo from different pictures in one place. */
   detail: number
 }
@@ -52,14 +54,16 @@ export function countEdges({ counts, columns, scale }: EdgeMap, box: Box): numbe
 function describeCells(cells: number[], { counts, columns, scale }: EdgeMap): Graphic {
   const byRow = Map.groupBy(cells, cell => Math.floor(cell / columns))
   const byColumn = Map.groupBy(cells, cell => cell % columns)
-  const isOnRule = (cell: number): boolean =>
-    byRow.get(Math.floor(cell / columns))!.length > 0.7 * byColumn.size ||
-    byColumn.get(cell % columns)!.length > 0.7 * byRow.size
+  const isFullRow = (row: number): boolean => byRow.get(row)!.length > 0.7 * byColumn.size
+  const isFullColumn = (column: number): boolean => (byColumn.get(column)?.length ?? 0) > 0.7 * byRow.size
+  const isOnRule = (cell: number): boolean => isFullRow(Math.floor(cell / columns)) || isFullColumn(cell % columns)
 
   // In a dense drawing, every row is full too.
   const isThin = Math.min(byRow.size, byColumn.size) <= 3
   const isSparse = cells.length < 0.6 * byRow.size * byColumn.size
   const isRuled = isThin || (isSparse && cells.filter(isOnRule).length > 0.85 * cells.length)
+  const verticalRules = [...byColumn.keys()].filter(column => isFullColumn(column) && !isFullColumn(column - 1))
+  const isGrid = isRuled && !isThin && verticalRules.length > 3
 
   const boxes = cells.map(cell => {
     const left = (cell % columns) / scale
@@ -67,7 +71,7 @@ function describeCells(cells: number[], { counts, columns, scale }: EdgeMap): Gr
     return { left, top, right: left + 1 / scale, bottom: top + 1 / scale }
   })
   const detail = cells.reduce((sum, cell) => sum + counts[cell]!, 0)
-  return { ...unite(boxes), kind: isRuled ? 'rules' : 'drawing', detail }
+  return { ...unite(boxes), kind: isRuled ? 'rules' : 'drawing', isGrid, detail }
 }
 
 /** Finds the connected shapes of a page that was drawn without its text. */

@@ -10,6 +10,8 @@ interface GlyphChange {
   contrast: number
   /** It isn't just a tip that sticks out of a black box. */
   isWhole: boolean
+  /** It reaches all four sides of its bounds, even if it has wide gaps, like 二. */
+  isSpanning: boolean
 }
 
 /** In px. It is about 2.5 pt on A4. */
@@ -52,6 +54,10 @@ function splitIntoLayers(glyphs: Glyph[], pageBox: Box): Glyph[][] {
   return layers
 }
 
+function getSpan(positions: Set<number>): number {
+  return Math.max(...positions) - Math.min(...positions) + 1
+}
+
 function measureChange(glyph: Glyph, drawn: Pixels, background: Pixels): GlyphChange {
   const { width, height, scale } = drawn
   const box = toPixelBox(glyph.ink, scale)
@@ -75,7 +81,8 @@ function measureChange(glyph: Glyph, drawn: Pixels, background: Pixels): GlyphCh
   const neededPerPoint = scale * (RE_LETTER.test(glyph.text) ? 0.55 : 0.15)
   const isWhole =
     rows.size >= neededPerPoint * getHeight(glyph.ink) && columns.size >= neededPerPoint * getWidth(glyph.ink)
-  return { contrast, isWhole }
+  const isSpanning = getSpan(rows) >= getHeight(box) - 2 && getSpan(columns) >= getWidth(box) - 2
+  return { contrast, isWhole, isSpanning }
 }
 
 /**
@@ -111,7 +118,11 @@ export async function findVisibleGlyphs(
     return neighbour >= MIN_CONTRAST && (own >= neighbour / 3 || text === '_')
   }
 
+  function isLegible({ index, text }: Glyph): boolean {
+    const [before, own, after] = [index - 1, index, index + 1].map(near => changes.get(near))
+    return Boolean(own?.isWhole || text === '_' || (own?.isSpanning && (before?.isWhole || after?.isWhole)))
+  }
+
   const painted = candidates.filter(isPainted)
-  const legible = painted.filter(({ index, text }) => changes.get(index)?.isWhole || text === '_')
-  return { legible: new Set(legible), painted: new Set(painted) }
+  return { legible: new Set(painted.filter(isLegible)), painted: new Set(painted) }
 }

@@ -28,7 +28,7 @@ interface ShapeOptions {
 }
 
 const SCHEMAS = 'http://schemas.openxmlformats.org'
-const NAMESPACES = [
+export const NAMESPACES = [
   `xmlns:a="${SCHEMAS}/drawingml/2006/main"`,
   `xmlns:p="${SCHEMAS}/presentationml/2006/main"`,
   `xmlns:r="${SCHEMAS}/officeDocument/2006/relationships"`,

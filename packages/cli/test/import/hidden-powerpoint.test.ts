@@ -7,6 +7,7 @@ import { buildReadingView, compile } from '#compiler'
 import { createPngChunk } from '../../../formats/src/images/strip-png.ts'
 import {
   createPowerPoint,
+  NAMESPACES,
   writeBody,
   writeCell,
   writeFill,
@@ -36,6 +37,11 @@ const writeText = (properties = '', frame = FRAME, text = 'ZQ answer') =>
 const writeBox = (color: string, frame = AROUND) => writeShape('', { frame, fill: writeFill(color) })
 const writeGroup = (shape: string, attributes = '', frame: Frame = [0, 0, 720, 540]) =>
   `<p:grpSp><p:nvGrpSpPr><p:cNvPr id="8" ${attributes}/></p:nvGrpSpPr><p:grpSpPr>${writeFrame(frame, 'a:xfrm', '<a:chOff x="0" y="0"/><a:chExt cx="9144000" cy="6858000"/>')}</p:grpSpPr>${shape}</p:grpSp>`
+
+function writeInk(frame: Frame): string {
+  const ink = `<p:contentPart>${writeFrame(frame, 'p:xfrm')}</p:contentPart>`
+  return `<AlternateContent><Choice>${ink}</Choice><Fallback>${writePicture(frame, 'r:embed="blue"')}</Fallback></AlternateContent>`
+}
 
 /** Returns the slides without their notes, and the reading view. */
 function publish(markdown: string): string {
@@ -97,6 +103,7 @@ describe("text that a slide doesn't show", () => {
         writePicture(AROUND, 'r:embed="blue"'),
       ],
     ],
+    ['under ink', [writeBody(writeLines('ZQ answer')), writeInk([40, 110, 300, 50])]],
     ['white on a white picture', [writePicture(AROUND, 'r:embed="white"'), writeText(writeFill('FFFFFF'))]],
     ['partly off the slide', [writeText('', [640, 300, 300, 40], 'The answer is ZQ')]],
   ])("goes in a hidden range if it can't be told: %s", async (_, shapes) => {
@@ -104,6 +111,28 @@ describe("text that a slide doesn't show", () => {
 
     expect(body).toMatch(/hide start[^<]*ZQ[^<]*<!-- slide: hide end/)
     expect(omissions.join()).toContain('hidden range')
+    expect(publish(markdown)).not.toContain('ZQ')
+  })
+
+  it("leaves out of SmartArt's labels what it doesn't show", async () => {
+    const graphic = '<a:graphic><a:graphicData uri="/diagram"><relIds r:dm="data"/></a:graphicData></a:graphic>'
+    const boxes = [
+      writeText('', [0, 0, 200, 40], 'Spawn'),
+      writeText(writeFill('FFFFFF'), [0, 50, 200, 40]),
+      writeText('', [0, 300, 200, 40]),
+    ]
+    const { markdown } = await importSlide(
+      {
+        shapes: [`<p:graphicFrame>${writeFrame([100, 300, 300, 400], 'p:xfrm')}${graphic}</p:graphicFrame>`],
+        relationships: ['data', 'drawing'].map(name => [name, 'diagramData', `${name}.xml`]),
+      },
+      {
+        'data.xml': '<dataModel><dataModelExt relId="drawing"/></dataModel>',
+        'drawing.xml': `<drawing ${NAMESPACES}><spTree>${boxes.join('')}</spTree></drawing>`,
+      },
+    )
+
+    expect(publish(markdown)).toContain('Spawn')
     expect(publish(markdown)).not.toContain('ZQ')
   })
 

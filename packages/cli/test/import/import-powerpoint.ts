@@ -1,5 +1,6 @@
 import type { SampleSlide } from './create-sample-powerpoint.ts'
 import { createCanvas } from '@napi-rs/canvas'
+import { vi } from 'vitest'
 import { readPowerPoint } from '../../src/import/powerpoint/read-powerpoint.ts'
 import { createPowerPoint } from './create-sample-powerpoint.ts'
 
@@ -14,11 +15,13 @@ export async function importPowerPoint(bytes: Uint8Array): Promise<ImportedDeck>
   const images: Uint8Array[] = []
   const omissions = new Set<string>()
 
+  // Starting LibreOffice takes seconds, and a placeholder lists the same labels as an image.
+  vi.stubEnv('PATH', '')
   const markdown = await readPowerPoint(bytes, {
     saveImage: (image, extension) => `${images.push(image)}.${extension}`,
     reportOmission: (description, page) => omissions.add(`${page}: ${description}`),
     reportProgress() {},
-  })
+  }).finally(() => vi.unstubAllEnvs())
   return { markdown, images, omissions: [...omissions] }
 }
 

@@ -62,6 +62,17 @@ describe('slides', () => {
     expect(markdown).toMatch(/\n## Newts\n\n- Eggs\n$/)
   })
 
+  it('takes the only text for a missing title, and lists a slide without any', async () => {
+    const chapter = { shapes: [writeShape(writeLines('Newts'), { frame: [40, 250, 600, 40] })] }
+    const untitled = { shapes: [writeBody(writeLines('Eggs', 'Larvae'))] }
+    const { markdown, omissions } = await importPowerPoint(
+      createPowerPoint([{ title: 'Pond life' }, chapter, untitled]),
+    )
+
+    expect(markdown).toContain('## Newts\n\n##\n')
+    expect(omissions).toEqual([expect.stringContaining('3: slide without a title')])
+  })
+
   it('writes two bodies as columns, from left to right', async () => {
     const column = (x: number, text: string) =>
       writeShape(writeLines(text), { placeholder: 'idx="1"', frame: [x, 120, 300, 300] })
@@ -84,6 +95,12 @@ describe('text', () => {
     )
 
     expect(body).toBe('3. Egg\n   - Jelly\n4. Tadpole\n   - a) Gills\n   - b) Tail')
+  })
+
+  it('keeps the lines between empty ones together', async () => {
+    const lines = ['Who?', 'Frogs', '', 'Where?', 'Ponds'].map(text => writeParagraph(writeRun(text), 0, NO_BULLET))
+
+    expect(await importBody(...lines)).toBe('Who?<br>Frogs\n\nWhere?<br>Ponds')
   })
 
   it('writes monospace lines as code, unless they are sentences', async () => {
@@ -137,6 +154,18 @@ describe('pictures', () => {
     expect((await importSlide({ ...PHOTO, shapes }, FILES)).body).toBe('![A frog](1.png)')
   })
 
+  it.each([
+    ['drops and lists a logo in the corner', 20, 0],
+    ['keeps a picture in the middle', 250, 4],
+  ])('%s of every slide', async (_, y, kept) => {
+    const slide = { ...PHOTO, title: 'Frogs', shapes: [writePicture([600, y, 100, 50], 'r:embed="photo"')] }
+    const deck = createPowerPoint([{ title: 'Pond life' }, slide, slide, slide, slide], FILES)
+    const { images, omissions } = await importPowerPoint(deck)
+
+    expect(images).toHaveLength(kept)
+    expect(omissions.filter(omission => omission.includes('logo'))).toHaveLength(4 - kept)
+  })
+
   it('imports a slide that is stored as its background', async () => {
     const background = '<a:blipFill><a:blip r:embed="photo"/></a:blipFill>'
 
@@ -172,6 +201,29 @@ describe('animations', () => {
     expect(omissions).toEqual(['2: animation other than an entrance'])
   })
 
+  it('reveals each answer when its box leaves', async () => {
+    const answers = ['Egg', 'Tadpole', 'Froglet', 'Frog']
+    const shapes = answers.flatMap((text, index) => [
+      writeShape(writeLines(text), { id: 10 + index, frame: [40, 200 + 50 * index, 300, 40] }),
+      writeShape('', { id: 20 + index, frame: [40, 200 + 50 * index, 300, 40], fill: writeFill('000000') }),
+    ])
+    const { body } = await importSlide({
+      shapes: [writeBody(writeLines('Name the stages')), ...shapes],
+      effects: answers.map((_, index) => animate('exit', 20 + index)),
+    })
+
+    expect(body).toBe(['- Name the stages', ...answers].join('\n\n<!-- slide: pause -->\n\n'))
+  })
+
+  it('shows a picture with the box that leaves it, and then without', async () => {
+    const picture = writePicture([100, 200, 200, 100], 'r:embed="photo"', { alt: 'A frog' })
+    const cover = writeShape('', { id: 7, frame: [100, 200, 100, 100], fill: writeFill('000000') })
+    const { body } = await importSlide({ ...PHOTO, shapes: [picture, cover], effects: [animate('exit', 7)] }, FILES)
+
+    expect(body).toMatch(/from slide 2.*slide: pause.*A frog/s)
+    expect(body.split('pause')[0]).not.toContain('frog')
+  })
+
   it.each(['entr', 'exit'] as const)('keeps text that shows before or after its cover: %s', async type => {
     const cover = writeShape('', { id: 7, frame: [30, 110, 660, 300], fill: writeFill('000000') })
     const { body } = await importSlide({ shapes: [list, cover], effects: [animate(type, 7)] })
@@ -186,6 +238,7 @@ describe('bad input', () => {
     ['has a password', Buffer.from('d0cf11e0a1b11ae1', 'hex')],
     ['has no slides', createPowerPoint([])],
     ['slide 1 is damaged', createPowerPoint([{ shapes: ['<p:sp>'] }])],
+    ['slide 1 is damaged', createPowerPoint([{ title: 'Frogs' }], { 'slide1-notes.xml': '<p:notes' })],
     ['2001 slides, and the limit is 2000', createPowerPoint(Array.from({ length: 2001 }, () => ({})))],
   ])('says: %s', async (message, bytes) => {
     await expect(importPowerPoint(bytes)).rejects.toThrow(message)

@@ -2,6 +2,7 @@
 import type { Figure } from '../../src/converters/powerpoint/figures/types.ts'
 import type { Presentation, SourceShape } from '../../src/converters/powerpoint/types.ts'
 import { groupFigures } from '../../src/converters/powerpoint/figures/group-figures.ts'
+import { readAnimations } from '../../src/converters/powerpoint/read-animations.ts'
 import { readPresentation, readSlide } from '../../src/converters/powerpoint/read-presentation.ts'
 import { EMU_PER_POINT } from '../../src/converters/powerpoint/read-shapes.ts'
 import {
@@ -105,14 +106,15 @@ export function createDrawnDeck(
   return zipTemplate(parts)
 }
 
-export function groupDeck(bytes: Uint8Array): GroupedDeck {
+export function groupDeck(bytes: Uint8Array, canDrawFigures = false): GroupedDeck {
   const presentation = readPresentation(bytes)
   const omissions: string[] = []
+  const report = (description: string) => omissions.push(description)
   const groups = presentation.slidePaths.map((_, index) => {
     const slide = readSlide(presentation, index + 1)!
-    return groupFigures(slide.shapes, slide, description => omissions.push(description))
+    return groupFigures(slide.shapes, { slide, animations: readAnimations(slide), canDrawFigures, report })
   })
 
-  const figures = groups.flatMap(group => group.figures)
+  const figures = groups.flatMap(group => group.figures).map(({ figure }) => figure)
   return { presentation, figures, rest: groups.flatMap(group => group.rest), omissions }
 }

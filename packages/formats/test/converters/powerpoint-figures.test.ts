@@ -85,6 +85,17 @@ describe('grouping', () => {
     expect(omissions).toEqual(['arrow, brace or other mark at the text'])
   })
 
+  it.each([
+    ['beside text', [BODY, PHOTO, drawPicture([400, 350, 200, 100], 'r:embed="photo"')], 1],
+    ['above each other', [PHOTO, drawPicture([400, 350, 200, 100], 'r:embed="photo"')], 1],
+    ['unless they are a row of their own', [PHOTO, drawPicture([50, 100, 200, 200], 'r:embed="photo"')], 0],
+  ])('joins pictures %s', (_, shapes, count) => {
+    const deck = createDrawnDeck([{ shapes, relationships: IMAGES }])
+
+    expect(groupDeck(deck, true).figures).toHaveLength(count)
+    expect(groupDeck(deck, false).figures).toEqual([])
+  })
+
   it("reads SmartArt's labels from its drawing, unless something is in front", () => {
     const smartArt = drawGraphic([50, 50, 300, 300], 'diagram', '<relIds r:dm="data"/>')
     const relationships = [
@@ -95,7 +106,7 @@ describe('grouping', () => {
     const slides = [[smartArt], covered].map(shapes => ({ shapes, relationships }))
     const parts = {
       'data.xml': `<dataModel ${NAMESPACES}><a:p><a:t>Unused</a:t></a:p><dataModelExt relId="drawing"/></dataModel>`,
-      'drawing.xml': `<drawing ${NAMESPACES}><spTree><sp><a:p><a:t>Spawn</a:t></a:p></sp></spTree></drawing>`,
+      'drawing.xml': `<drawing ${NAMESPACES}><spTree>${drawShape([0, 0, 99, 50], { text: 'Spawn' })}</spTree></drawing>`,
     }
 
     expect(groupDeck(createDrawnDeck(slides, parts)).figures.map(({ labels }) => labels)).toEqual([['Spawn'], []])

@@ -4,8 +4,10 @@ import type { ConvertedSlide } from '#formats/powerpoint'
 import { UserError } from '#base/errors'
 import { SizeLimitError } from '#formats/documents'
 import { convertSlide, listFigures, readPresentation, readSlide, writeMarkdown } from '#formats/powerpoint'
+import { canDrawPdf } from '../../export/pdf/load-pdfjs.ts'
 import { yieldToProgress } from '../../log/progress.ts'
 import { cropImage } from '../crop-image.ts'
+import { findLibreOffice } from './libreoffice.ts'
 import { createThumbnailReader } from './read-thumbnails.ts'
 import { renderFigures } from './render-figures.ts'
 
@@ -29,7 +31,12 @@ export async function readPowerPoint(bytes: Uint8Array, target: ImportTarget): P
     throw new UserError('this file has a password or is in the old .ppt format. Save it as .pptx without a password')
 
   const presentation = readOrExplain('this file', () => readPresentation(bytes))
-  const services = { cropImage, saveImage: target.saveImage, readThumbnail: createThumbnailReader(presentation) }
+  const services = {
+    cropImage,
+    saveImage: target.saveImage,
+    readThumbnail: createThumbnailReader(presentation),
+    canDrawFigures: findLibreOffice() !== undefined && (await canDrawPdf()),
+  }
   const total = presentation.slidePaths.length
   const slides: ConvertedSlide[] = []
 

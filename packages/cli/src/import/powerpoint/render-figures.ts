@@ -14,6 +14,8 @@ import { convertToPdf, findLibreOffice } from './libreoffice.ts'
 const BASE_TIMEOUT_MS = 60_000
 const TIMEOUT_PER_FIGURE_MS = 2000
 const MAX_ALT_LENGTH = 300
+/** In place of a URL. */
+const BLANK = ''
 
 function describeFigure({ labels, slideNumber }: Figure): string {
   const characters = [...[...new Set(labels)].join('; ')]
@@ -35,7 +37,8 @@ async function saveImages(
   const urls = new Map<Figure, string>()
   for (const [index, figurePages] of pages.entries()) {
     const { figure, lacksImage } = figurePages
-    const png = await drawFigure(pdf, figurePages).catch(() => undefined)
+    const png = await drawFigure(pdf, figurePages).catch(() => false as const)
+    if (png === undefined && figure.isOnlyPictures) urls.set(figure, BLANK)
     if (png) urls.set(figure, target.saveImage(png, 'png'))
     if (png && lacksImage)
       target.reportOmission(
@@ -80,13 +83,13 @@ export async function renderFigures(
   if (figures.length === 0) return new Map()
   const { urls, omission } = await createImages(presentation, figures, target)
 
-  function convertFigure(figure: Figure): Paragraph {
+  function convertFigure(figure: Figure): Paragraph[] {
     const url = urls?.get(figure)
-    if (url) return { type: 'paragraph', children: [{ type: 'image', url, alt: describeFigure(figure) }] }
+    if (url) return [{ type: 'paragraph', children: [{ type: 'image', url, alt: describeFigure(figure) }] }]
 
-    target.reportOmission(omission, figure.slideNumber)
-    return createPlaceholder(figure)
+    target.reportOmission(url === BLANK ? 'blank picture' : omission, figure.slideNumber)
+    return url === BLANK ? [] : [createPlaceholder(figure)]
   }
 
-  return new Map(figures.map(figure => [figure, [convertFigure(figure)]]))
+  return new Map(figures.map(figure => [figure, convertFigure(figure)]))
 }

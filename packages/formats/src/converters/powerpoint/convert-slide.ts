@@ -13,6 +13,7 @@ import { convertPicture, readAltText } from './convert-picture.ts'
 import { convertTable } from './convert-table.ts'
 import { convertLines, isEmptyLine, joinLines, readLines } from './convert-text.ts'
 import { groupFigures } from './figures/group-figures.ts'
+import { findTitle, isFooter, isLogo } from './find-title.ts'
 import { readAnimations } from './read-animations.ts'
 import { readNotes } from './read-notes.ts'
 import { readShapeParagraphs } from './read-paragraphs.ts'
@@ -32,33 +33,10 @@ export interface ConvertedSlide {
 
 type SlideContext = TextContext & SlideServices & { animations: Animations }
 
-const FOOTER_TYPES = ['dt', 'ftr', 'sldNum', 'hdr']
-const MAX_TITLE_LENGTH = 80
-/** The share of the slide's height in which a text box can be the title. */
-const TITLE_BAND = 0.25
 /** A figure shows how these look, and nothing else of them. */
 const OMISSIONS: Partial<Record<ShapeKind, string>> = {
   media: 'video or sound',
   object: 'content of an embedded object',
-}
-
-const isFooter = ({ placeholder = '' }: SourceShape) => FOOTER_TYPES.includes(placeholder)
-
-/** Without a title placeholder, takes the first slide's largest text, or another slide's topmost. */
-function findTitle(slide: SourceSlide): SourceShape | undefined {
-  const texts = slide.shapes.filter(shape => shape.text && !isFooter(shape))
-  const title = texts.find(({ placeholder }) => placeholder === 'title' || placeholder === 'ctrTitle')
-  if (title) return title
-
-  const getTop = ({ textBox, box }: SourceShape) => (textBox ?? box).y
-  const getSize = (shape: SourceShape) => readShapeParagraphs(shape, slide)[0]?.size ?? 0
-  const isFirst = slide.number === 1
-  const [best] = texts.toSorted((a, b) => (isFirst ? getSize(b) - getSize(a) : 0) || getTop(a) - getTop(b))
-  if (!best || !['text', 'shape'].includes(best.kind) || best.text.length > MAX_TITLE_LENGTH) return undefined
-
-  const isAtTop = getTop(best) < TITLE_BAND * slide.presentation.box.height
-  const isOneLine = !best.text.includes('\n') && (isAtTop || slide.shapes.length === 1)
-  return isOneLine || (isFirst && !best.placeholder) ? best : undefined
 }
 
 function convertTitle(shape: SourceShape | undefined, context: SlideContext): PhrasingContent[] {
@@ -142,6 +120,7 @@ function createHiddenRange(blocks: RootContent[], { report }: SlideContext): Roo
 function reportOmissions({ slide, animations, report }: SlideContext): void {
   if (animations.hasOtherEffects) report('animation other than an entrance')
   if (slide.relationships.some(({ type }) => type === 'comments')) report('comments')
+  if (slide.shapes.some(shape => isLogo(shape, slide))) report('logo that many slides repeat')
   listLeaves(slide.shapes)
     .flatMap(({ kind }) => OMISSIONS[kind] ?? [])
     .forEach(description => report(description))
@@ -157,9 +136,12 @@ export async function convertSlide(slide: SourceSlide, services: SlideServices):
   )
   reportOmissions(context)
 
-  const title = findTitle(slide)
-  const available = slide.shapes.filter(shape => shape !== title && !isFooter(shape))
-  const { figures, rest } = groupFigures(available, slide, services.report)
+  const content = slide.shapes.filter(shape => !isFooter(shape) && !isLogo(shape, slide))
+  const title = findTitle(content, slide)
+  const { figures, rest } = groupFigures(
+    content.filter(shape => shape !== title),
+    context,
+  )
 
   // A figure draws its text with what covers it. Any other text would lose its cover.
   const leaves = listLeaves(rest)
@@ -169,15 +151,11 @@ export async function convertSlide(slide: SourceSlide, services: SlideServices):
     context,
   )
 
-  const items = figures.map((figure): SlideItem => {
-    const clicks = new Set(figure.ids.map(id => animations.getClick(id)))
-    if (clicks.size > 1) services.report('clicks within a diagram, which appears at once')
-    return {
-      box: figure.box,
-      isImage: true,
-      steps: [{ click: Math.min(...clicks), blocks: [{ type: 'figure', figure }] }],
-    }
-  })
+  const items = figures.map(({ figure, click }): SlideItem => ({
+    box: figure.box,
+    isImage: true,
+    steps: [{ click, blocks: [{ type: 'figure', figure }] }],
+  }))
   for (const shape of leaves) items.push(...(await convertShape(shape, context)))
 
   return {

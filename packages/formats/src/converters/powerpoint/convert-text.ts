@@ -186,11 +186,20 @@ export function readLines(paragraphs: SourceParagraph[], context: TextContext): 
 
 export const isEmptyLine = ({ spans }: Line): boolean => spans.every(isBlank)
 
+const hasFormula = (lines: Line[]) => lines.some(({ spans }) => spans.some(({ node }) => node.type === 'html'))
+
 /** Code isn't always in a monospace font. */
 function looksLikeCode(lines: Line[]): boolean {
   const texts = lines.flatMap(({ spans }) => spans.map(getSpanText).join('').split('\n')).filter(text => text.trim())
-  const hasFormula = lines.some(({ spans }) => spans.some(({ node }) => node.type === 'html'))
-  return !hasFormula && texts.length > 2 && texts.filter(text => RE_CODE_LINE.test(text)).length >= texts.length / 2
+  return (
+    !hasFormula(lines) && texts.length > 2 && texts.filter(text => RE_CODE_LINE.test(text)).length >= texts.length / 2
+  )
+}
+
+/** If empty lines divide the text, the lines between them are one paragraph. A formula needs its own. */
+function splitParagraphs(lines: Line[]): Line[][] {
+  const groups = groupAdjacent(lines, isEmptyLine).flatMap(({ key, items }) => (key ? [] : [items]))
+  return groups.length > 1 && !hasFormula(lines) ? groups : groups.flat().map(line => [line])
 }
 
 function convertProse(lines: Line[]): RootContent[] {
@@ -200,9 +209,10 @@ function convertProse(lines: Line[]): RootContent[] {
   let role: Line['role'] = 'text'
   return groupAdjacent(lines, line => (isEmptyLine(line) ? role : (role = line.role))).flatMap(({ key, items }) => {
     if (key === 'code') return [{ type: 'code', value: joinCodeLines(items) } as RootContent]
-    return items
-      .filter(line => !isEmptyLine(line))
-      .map(({ spans }) => ({ type: 'paragraph', children: toPhrasing(spans) }))
+    return splitParagraphs(items).map(paragraph => ({
+      type: 'paragraph',
+      children: toPhrasing(joinLines(paragraph, { type: 'break' })),
+    }))
   })
 }
 

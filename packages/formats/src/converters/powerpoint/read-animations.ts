@@ -14,8 +14,10 @@ interface Effect {
 export interface Animations {
   /** Returns 0 for what is there from the start. */
   getClick: (id: string, paragraph?: number) => number
-  /** Whether the shape leaves or moves, and so shows what is behind it. */
-  isTemporary: (id: string) => boolean
+  /** Returns the click on which the shape leaves or moves, and so shows what is behind it. */
+  getExitClick: (id: string) => number | undefined
+  /** Makes a paragraph appear when what covers it leaves. */
+  delay: (id: string, paragraph: number | undefined, click: number) => void
   /** Whether any effect does more than make something appear. */
   hasOtherEffects: boolean
 }
@@ -64,6 +66,11 @@ export function readAnimations(slide: SourceSlide): Animations {
     return (entrances.find(({ range }) => range) ?? entrances[0])?.click ?? 0
   }
 
+  function delay(id: string, paragraph: number | undefined, click: number): void {
+    const range: Effect['range'] = paragraph === undefined ? undefined : [paragraph, paragraph]
+    if (click > getClick(id, paragraph)) effects.set(id, [{ type: 'entr', click, range }, ...(effects.get(id) ?? [])])
+  }
+
   const isLeaving = ({ type, range }: Effect) => !range && (type === 'exit' || type === 'path')
-  return { getClick, isTemporary: id => effects.get(id)?.some(isLeaving) ?? false, hasOtherEffects }
+  return { getClick, getExitClick: id => effects.get(id)?.find(isLeaving)?.click, delay, hasOtherEffects }
 }

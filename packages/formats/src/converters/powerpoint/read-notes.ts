@@ -3,13 +3,11 @@ import type { SourceSlide } from './types.ts'
 import { createText } from '#compiler/source'
 import { serializeImported } from '../serialize-markdown.ts'
 import { createRaw } from './arrange-items.ts'
-import { findTarget, readPart } from './read-presentation.ts'
 import { listLeaves, readShapes } from './read-shapes.ts'
 
 /** Returns a slide's notes as a private comment. */
-export function readNotes(slide: SourceSlide): RootContent[] {
-  const part = readPart(slide.presentation.archive, findTarget(slide, 'notesSlide'))
-  const shapes = part ? listLeaves(readShapes(part)) : []
+export function readNotes({ notes }: SourceSlide): RootContent[] {
+  const shapes = notes ? listLeaves(readShapes(notes)) : []
   const lines = shapes
     .filter(({ placeholder = 'body' }) => placeholder === 'body')
     .flatMap(({ text }) => text.split(/[\n\r\v]/))

@@ -104,7 +104,10 @@ export function createBackgroundPainter(context: PaintContext): Painter {
   return point => paint(point) ?? { color: WHITE, opacity: 1, isExact: true }
 }
 
-function findShapeFill({ element, sources }: SourceShape): Element | undefined {
+function findShapeFill({ element, outerElement, kind, sources }: SourceShape): Element | undefined {
+  // They are stored with a picture of them.
+  if (kind === 'ink' || kind === 'object') return findDescendants(outerElement, ['blipFill'])[0]
+
   let fill = findChild(element, 'blipFill') ?? sources.map(source => findFill(source)).find(Boolean)
   for (let group = element.parentElement; group && fill?.localName === 'grpFill'; group = group.parentElement)
     fill = findFillChild(findChild(group, 'grpSpPr'))
@@ -122,11 +125,12 @@ function isInEllipse({ x, y, width, height }: Box, [pointX, pointY]: Point): boo
 /** Returns undefined for a shape that fills nothing. Any outline but a rectangle is taken for an ellipse. */
 export function createShapePainter(shape: SourceShape, context: PaintContext): Painter | undefined {
   const { element, kind, box, rotation } = shape
-  if (kind === 'chart' || kind === 'smartart') return point => (isInside(box, point) ? UNKNOWN_PAINT : undefined)
+  const fill = findShapeFill(shape)
+  if (kind === 'chart' || kind === 'smartart' || (kind === 'ink' && !fill))
+    return point => (isInside(box, point) ? UNKNOWN_PAINT : undefined)
 
   const custom = findChild(element, 'spPr', 'a:custGeom')
   const geometry = custom ? '' : (findInherited(shape.sources, 'spPr', 'a:prstGeom')?.getAttribute('prst') ?? 'rect')
-  const fill = findShapeFill(shape)
   const usesBackground = readFlag(element, 'useBgFill')
   const isFilled = usesBackground || (fill && fill.localName !== 'noFill')
   if (!isFilled || kind === 'connector' || RE_OUTLINE.test(geometry)) return undefined

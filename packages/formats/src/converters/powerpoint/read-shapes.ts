@@ -142,7 +142,10 @@ export function readShapes(part: XmlPart, layout?: XmlPart, master?: XmlPart): S
   function readShape(element: Element, outerElement: Element, parent: Space): SourceShape {
     const sources = [element, ...listInherited(element, layout, master)]
     const transform =
-      findChild(element, 'xfrm') ?? findChild(element, 'grpSpPr', 'a:xfrm') ?? findInherited(sources, 'spPr', 'a:xfrm')
+      findChild(element, 'xfrm') ??
+      findChild(element, 'txXfrm') ??
+      findChild(element, 'grpSpPr', 'a:xfrm') ??
+      findInherited(sources, 'spPr', 'a:xfrm')
     const ownBox = readBox(transform, 'a:off', 'a:ext')
     const space = turnSpace(parent, transform, ownBox)
     const kind = readKind(element)
@@ -172,5 +175,6 @@ export function readShapes(part: XmlPart, layout?: XmlPart, master?: XmlPart): S
     })
   }
 
-  return readMembers(findChild(part.root, 'cSld', 'spTree'), { mapPoint: point => point, rotation: 0 })
+  const tree = findChild(part.root, 'cSld', 'spTree') ?? findChild(part.root, 'spTree')
+  return readMembers(tree, { mapPoint: point => point, rotation: 0 })
 }

@@ -77,6 +77,14 @@ function judgeContrast(color: string | undefined, point: Point, backdrops: Paint
 
 const isOpaqueAt = ({ paintAt }: Layer, point: Point) => (paintAt(point)?.opacity ?? 0) >= MIN_COVER_OPACITY
 
+/** A box may be there to hide one word, so it counts wherever the word might be. */
+function mayCover(cover: Layer, estimates: Point[][]): boolean {
+  const [likely = []] = estimates
+  const isBox = cover.shape.kind === 'shape' && !cover.shape.text
+  if (isBox && estimates.flat().some(point => isOpaqueAt(cover, point) && cover.paintAt(point)?.isExact)) return true
+  return likely.filter(point => isOpaqueAt(cover, point)).length >= Math.min(likely.length, MIN_SAMPLES_UNDER_PICTURE)
+}
+
 /** @param estimates the run's points at each size that is tried */
 function judgeRun(run: TextRun, estimates: Point[][], { covers, backdrops, slide }: Surroundings) {
   const [likely = []] = estimates
@@ -94,18 +102,11 @@ function judgeRun(run: TextRun, estimates: Point[][], { covers, backdrops, slide
     return possible.every(point => getContrast(point) === 'same') ? "text in the background's colour" : undefined
   }
 
-  // A box may be there to hide one word, so it counts wherever the word might be.
-  function mayCover(cover: Layer): boolean {
-    const isBox = cover.shape.kind === 'shape' && !cover.shape.text
-    if (isBox && possible.some(point => isOpaqueAt(cover, point) && cover.paintAt(point)?.isExact)) return true
-    return likely.filter(point => isOpaqueAt(cover, point)).length >= Math.min(likely.length, MIN_SAMPLES_UNDER_PICTURE)
-  }
-
   const faint = likely.filter(point => getContrast(point) !== 'different')
   return {
     cause: findCause(),
     isDoubtful: faint.length > likely.length / 2 || likely.filter(isOffSlide).length >= Math.min(likely.length, 2),
-    coveredBy: covers.filter(mayCover).map(({ shape }) => shape),
+    coveredBy: covers.filter(cover => mayCover(cover, estimates)).map(({ shape }) => shape),
   }
 }
 
@@ -139,8 +140,10 @@ export function refreshText(shape: SourceShape): void {
   shape.children.forEach(refreshText)
 }
 
+const listWithSmartArt = (shapes: SourceShape[]) => listLeaves(shapes).flatMap(shape => [shape, ...shape.children])
+
 function listLayers(shapes: SourceShape[], part: XmlPart, slide: SourceSlide, services: SlideServices): Layer[] {
-  return listLeaves(shapes).flatMap(shape => {
+  return listWithSmartArt(shapes).flatMap(shape => {
     const cells = shape.kind === 'table' ? readFrames(shape, slide) : []
     const paintCell: Painter = point => cells.find(({ box }) => isInside(box, point))?.paint
     const paintAt = cells.length > 0 ? paintCell : createShapePainter(shape, { ...services, slide, part })
@@ -188,9 +191,11 @@ export function removeInvisible(
     for (const [index, paragraph] of frame.paragraphs.entries()) {
       // The audience sees text before its cover appears, and after it leaves.
       const click = animations.getClick(shape.id, index)
-      const staysInFront = ({ zIndex, id }: SourceShape) =>
-        zIndex > shape.zIndex && !animations.isTemporary(id) && animations.getClick(id) <= click
-      const surroundings = { covers: near.filter(layer => staysInFront(layer.shape)), backdrops, slide }
+      const inFront = near.filter(
+        ({ shape: { zIndex, id } }) => zIndex > shape.zIndex && animations.getClick(id) <= click,
+      )
+      const covers = inFront.filter(layer => animations.getExitClick(layer.shape.id) === undefined)
+      const surroundings = { covers, backdrops, slide }
       const coveredBy: SourceShape[] = []
       let isDoubtful = false
 
@@ -206,6 +211,14 @@ export function removeInvisible(
           return []
         })
 
+        // A table appears as a whole.
+        for (const cover of inFront.filter(layer => !covers.includes(layer) && mayCover(layer, points)))
+          animations.delay(
+            shape.id,
+            shape.kind === 'table' ? undefined : index,
+            animations.getExitClick(cover.shape.id)!,
+          )
+
         isDoubtful ||= verdicts.some(verdict => verdict.isDoubtful)
         coveredBy.push(...verdicts.flatMap(verdict => verdict.coveredBy))
         if (verdicts.length > 0) samples[0]?.forEach(sample => shown.push(sample))
@@ -220,7 +233,8 @@ export function removeInvisible(
     if (box) shape.textBox = uniteBoxes([box, shape.textBox ?? box])
   }
 
-  for (const shape of listLeaves(slide.shapes)) readFrames(shape, slide).forEach(frame => checkFrame(frame, shape))
+  for (const shape of listWithSmartArt(slide.shapes))
+    readFrames(shape, slide).forEach(frame => checkFrame(frame, shape))
   slide.shapes.forEach(refreshText)
   return doubtful
 }

@@ -17,6 +17,8 @@ export interface Presentation extends XmlPart {
   box: Box
   /** In the order of the show. */
   slidePaths: string[]
+  /** The paths of the images that many slides use. */
+  repeatedImages: Set<string>
   /** Reads a part that slides share, such as a layout, once. Its tree must not be changed. */
   readSharedPart: (path: string | undefined) => XmlPart | undefined
 }
@@ -29,6 +31,7 @@ export interface SourceSlide extends XmlPart {
   layout?: XmlPart
   master?: XmlPart
   theme?: XmlPart
+  notes?: XmlPart
   colors: SchemeColors
   /** From back to front. */
   shapes: SourceShape[]
@@ -71,7 +74,7 @@ export interface SourceShape {
   textBox?: Box
   /** The shapes in front that may hide some of its text. A figure with this shape needs them too. */
   coveredBy: SourceShape[]
-  /** A group's members. */
+  /** A group's members, or SmartArt's boxes. */
   children: SourceShape[]
 }
 
@@ -88,6 +91,8 @@ export interface SlideServices {
   report: (description: string) => void
   saveImage: (bytes: Uint8Array, extension: string) => string
   cropImage: ImportOptions['cropImage']
+  /** Otherwise, a figure becomes a placeholder. */
+  canDrawFigures: boolean
   /** Takes a part's path. Returns undefined if it can't be decoded. */
   readThumbnail: (path: string) => Thumbnail | undefined
 }

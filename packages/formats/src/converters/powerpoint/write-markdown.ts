@@ -9,6 +9,7 @@ import { createText, toPlainText } from '#compiler/source'
 import { groupAdjacent } from '../office/spans-to-markdown.ts'
 import { formatFrontmatter, serializeImported, serializeShown } from '../serialize-markdown.ts'
 import { createRaw } from './arrange-items.ts'
+import { MAX_IMAGES_IN_ROW } from './figures/join-images.ts'
 
 type RenderedFigures = Map<Figure, Paragraph[]>
 
@@ -21,7 +22,6 @@ interface Cover {
 const MAX_SUBTITLE_LENGTH = 250
 /** In points. A smaller picture is a logo or an icon. */
 const MIN_COVER_IMAGE_WIDTH = 200
-const MAX_IMAGES_IN_ROW = 4
 /** A wider image would be too small to read beside another. */
 const MAX_ASPECT_IN_ROW = 2.5
 
@@ -100,6 +100,9 @@ export function writeMarkdown(
   const first = slides.find(({ isHidden }) => !isHidden)
   const cover = first && readCover(first, figures)
   if (cover?.hasOtherImages) report('logo or further picture on the cover', first?.number)
+
+  for (const { title, number } of slides)
+    if (title.length === 0) report("slide without a title, which shows the deck's (type one after its ##)", number)
 
   const frontmatter = formatFrontmatter({
     title: first && toPlainText(first.title),

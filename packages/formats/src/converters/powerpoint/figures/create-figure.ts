@@ -7,14 +7,13 @@ import { XMLSerializer } from '@xmldom/xmldom'
 import { createText } from '#compiler/source'
 import { inflateBox, intersectBoxes, uniteBoxes } from '../../../pptx/boxes.ts'
 import { NAMESPACES } from '../../../pptx/pptx-package.ts'
-import { readXmlPart } from '../../office/read-parts.ts'
 import { getSpanText } from '../../office/spans-to-markdown.ts'
-import { findChild, findDescendants, getAttribute, getChildren } from '../../office/xml.ts'
+import { findChild } from '../../office/xml.ts'
+import { readAltText } from '../convert-picture.ts'
 import { joinLines, readLines } from '../convert-text.ts'
 import { readShapeParagraphs } from '../read-paragraphs.ts'
-import { getTarget } from '../read-presentation.ts'
-import { listLeaves, readFlag, readPlainText } from '../read-shapes.ts'
-import { isFilled } from './classify-shapes.ts'
+import { listLeaves, readFlag } from '../read-shapes.ts'
+import { classifyShape, isFilled } from './classify-shapes.ts'
 import { removeText } from './prepare-part.ts'
 
 /** As a share of the slide's height. Text that doesn't wrap may overflow by any width. */
@@ -37,14 +36,6 @@ function writeSlide({ root }: SourceSlide, shapes: string[]): string {
   return `<p:sld ${NAMESPACES} showMasterSp="${Number(showsMaster)}">${content}${serialize(findChild(root, 'clrMapOvr'))}</p:sld>`
 }
 
-/** Reads SmartArt's stored drawing, because its data may hold more than the layout shows. */
-function readSmartArtLabels({ element }: SourceShape, slide: SourceSlide): string[] {
-  const readTarget = (id?: string | null) => readXmlPart(slide.presentation.archive, getTarget(slide, id ?? undefined))
-  const data = readTarget(getAttribute(findDescendants(element, ['relIds'])[0], 'r:dm')?.value)
-  const drawing = readTarget(data && findDescendants(data, ['dataModelExt'])[0]?.getAttribute('relId'))
-  return getChildren(findChild(drawing, 'spTree')).map(readPlainText)
-}
-
 /** Decodes symbol fonts, and writes formulas as TeX: without their structure, B/2 would read as B2. */
 function readLabel(shape: SourceShape, slide: SourceSlide): string {
   if (shape.kind === 'table') return shape.text
@@ -61,9 +52,12 @@ function listLabels(members: SourceShape[], slide: SourceSlide): string[] {
   const covers = listLeaves(slide.shapes).filter(isFilled)
 
   function readLabels(shape: SourceShape): string[] {
-    if (shape.kind !== 'smartart') return shape.coveredBy.length > 0 ? [] : [readLabel(shape, slide)]
+    if (shape.kind !== 'smartart' && shape.kind !== 'picture')
+      return shape.coveredBy.length > 0 ? [] : [readLabel(shape, slide)]
+
     const isCovered = covers.some(({ zIndex, box }) => zIndex > shape.zIndex && intersectBoxes(box, shape.box))
-    return isCovered ? [] : readSmartArtLabels(shape, slide)
+    if (isCovered) return []
+    return shape.kind === 'picture' ? [readAltText(shape.element)] : shape.children.flatMap(readLabels)
   }
 
   return listLeaves(members)
@@ -93,9 +87,9 @@ export function createFigure(slide: SourceSlide, members: SourceShape[], box: Bo
   return {
     slideNumber: slide.number,
     slidePath: slide.path,
-    ids: [...new Set([...members, ...listLeaves(members)])].map(({ id }) => id),
     box,
     region,
+    isOnlyPictures: members.every(shape => classifyShape(shape, slide) === 'picture'),
     labels: listLabels(members, slide),
     xml: writeSlide(slide, all),
     backdropXml: writeSlide(slide, others),

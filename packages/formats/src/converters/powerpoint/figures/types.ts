@@ -4,11 +4,11 @@ import type { Box } from '../../../pptx/types.ts'
 export interface Figure {
   slideNumber: number
   slidePath: string
-  /** Of its shapes, and of their members. */
-  ids: string[]
   box: Box
   /** What the image may show: the box, with room for text that overflows its shape. */
   region: Box
+  /** If so, and it draws nothing, its pictures are blank. */
+  isOnlyPictures: boolean
   /** The text that nothing covers, in reading order. */
   labels: string[]
   /** A slide with the figure, on its background and among the shapes that may cover it. */

@@ -49,6 +49,9 @@ const HIDDEN_MARKUP = [
   '<a href="file:///home/ZQ/a.html">File</a> <a href="C:\\ZQ\\a.html">Drive</a> <a href="../ZQ/a.html">Folder</a>',
   '<img src="pond.svg" alt="C:\\Users\\ZQ\\pond.png"><img src="file:///home/ZQ/gone.png">',
   '<a href="https://ZQ:ZQ@example.org/">Site</a>',
+  '<p><span style="mso-hide:all">ZQ</span></p><div style="mso-element:comment-list"><p>ZQ</p></div>',
+  '<p>A<a href="#cmnt1" id="cmnt_ref1">[ZQ]</a></p><div><p><a href="#cmnt_ref1" id="cmnt1">[a]</a>ZQ</p></div>',
+  '<img width="16" src="pond.svg" alt="C:\\ZQ\\a.png">',
 ]
 
 const UNKNOWN_MARKUP = [
@@ -62,6 +65,18 @@ const UNKNOWN_MARKUP = [
   '<p style="opacity:0;animation:fade 1s">ZQ</p>',
   '<p style="position:absolute;z-index:-1">ZQ</p>',
   '<div role="tabpanel" hidden>ZQ</div>',
+  '<div class="collapse">ZQ</div>',
+  '<button aria-expanded="false" aria-controls="a">Solution</button><div id="a" hidden>ZQ</div>',
+  `<div class="reveal"><aside class="notes">ZQ</aside>${PROSE}</div>`,
+  '<p style="filter:blur(8px)">ZQ</p>',
+  '<p style="transform:rotateY(180deg);backface-visibility:hidden">ZQ</p>',
+  '<div><p>ZQ</p><div style="position:absolute;inset:0;background:#000"></div></div>',
+  '<div><img src="pond.svg" alt="ZQ"><i style="position:absolute;width:4em;height:2em;background:red"></i></div>',
+  '<style>.a::after{position:absolute;width:100%;height:100%;background:gray}</style><p class="a">ZQ</p>',
+  '<img src="pond.svg" alt="ZQ" style="height:50px;object-fit:cover">',
+  '<img src="pond.svg" alt="ZQ" style="clip-path:inset(0 20%)">',
+  '<div style="height:50px;overflow:hidden"><img src="pond.svg" alt="ZQ"></div>',
+  '<div style="width:50px;overflow:hidden"><img src="pond.svg" alt="ZQ" width="99"></div>',
 ]
 
 const FILES = { 'pond.svg': createSvg('Pond'), 'secret.svg': createSvg('ZQ') }
@@ -131,6 +146,17 @@ it.each(UNKNOWN_MARKUP)('hides and lists what a page may not show: %s', async ma
   expect(omissions).toContain('slide: hide start')
   expect(readingView).toContain('Publicafter')
   expect(deck + readingView + omissions).not.toContain('ZQ')
+})
+
+it.each([
+  '<div style="width:99px;height:50px;overflow:hidden"><img src="pond.svg" style="width:99px;height:50px"></div>',
+  '<div style="height:100vh;overflow:hidden"><img src="pond.svg" style="height:auto;object-fit:cover"></div>',
+  '<div><img src="pond.svg"><div style="position:absolute;inset:0;background:#0003"></div></div>',
+])('shows an image that is neither cropped nor covered: %s', async markup => {
+  const { markdown } = await importArticle(markup)
+
+  expect(markdown).toContain('![](1.svg)')
+  expect(markdown).not.toContain('hide start')
 })
 
 it.each(['{{#include a.txt}}', '--8&lt;-- "a.txt"', '{! a.txt !}'])('includes no file for the code %s', async code => {

@@ -7,7 +7,7 @@ import { createSampleWebPage, PROSE } from './create-sample-web-page.ts'
 import { importWebPage, writePage } from './import-web-page.ts'
 
 const MATHJAX = '<script src="https://example.org/mathjax.js"></script>'
-/** defuddle drops it, so the page's own elements are used. */
+/** defuddle drops it. */
 const ASIDE = '<aside>Toads lay their eggs in long strings instead of clumps.</aside>'
 
 function importArticle(markup: string, head = '', files = {}) {
@@ -26,10 +26,30 @@ it('writes the title once, with the author, date and language', async () => {
   expect(markdown).not.toMatch(/cookies|Home|Pond School/)
 })
 
-describe.each([
-  ['cleaned', ''],
-  ['original', ASIDE],
-])('from the %s elements', (_, aside) => {
+it('leaves out the date of a page that has none', async () => {
+  const { markdown } = await importArticle(
+    '',
+    '<meta property="article:published_time" content="0001-01-01T00:00:00Z">',
+  )
+
+  expect(markdown).not.toContain('date:')
+})
+
+it("keeps an article and its margin notes in an element with a sidebar's class", async () => {
+  const page = writePage(`<div class="page sidebar"><nav>Next chapter</nav>${PROSE}${ASIDE}${PROSE}</div>`)
+  const { markdown } = await importWebPage(page)
+
+  expect(markdown).toMatch(/^Frogs lay.*Toads lay/s)
+})
+
+it.each([
+  ['<p>Pick <select><option>Frog</option></select></p>', 'form fields'],
+  ['<ol type="a"><li>Frog</li></ol>', 'letters and Roman numerals'],
+])('lists what Markdown lacks for %s', async (markup, omission) => {
+  expect((await importArticle(markup)).omissions).toContain(omission)
+})
+
+describe('the markup of an article', () => {
   it.each([
     [
       '<div class="language-python highlighter-rouge"><pre><code>if a:\n  b &lt; 1</code></pre></div>',
@@ -51,10 +71,25 @@ describe.each([
     ],
     ['<table><tr><th>A</th><th>B</th></tr><tr><td colspan="2">Both</td></tr></table>', '<td colspan="2">Both</td>'],
     ['<figure><img src="a.svg" alt="Pond"><figcaption>A pond</figcaption></figure>', '![Pond](1.svg)\n\n*A pond*'],
+    ['<p>So \\[a\\] holds.</p>', 'So\n\n$$a$$\n\nholds.'],
+    ['<p><math><mi>n</mi><mo>−<!-- minus --></mo><mn>1</mn></math></p>', '$n - 1$'],
+    ['<p>If <d-math>a_1</d-math></p><d-math block>b_2</d-math>', 'If $a_1$\n\n$$b_2$$'],
+    ['<pre>a <math><mo>←</mo></math> <d-math>b_2</d-math></pre>', 'a ← b_2'],
+    ['<pre class="r"><code>a</code></pre>', '```r\na'],
+    ['<div class="highlight-python3"><pre>a</pre></div>', '```python\na'],
+    ['<pre><code class="language-exercise">a</code></pre>', '```\na'],
+    ['<div class="codewrapper"><h3>BASH</h3><pre class="sourceCode bash">ls</pre></div>', 'later.\n\n```bash\nls'],
+    ['<p>10<span style="vertical-align:super">3</span> <span style="font-weight:700">ml</span></p>', '10³ **ml**'],
+    ['<p>It is <span style="text-decoration:line-through">not</span> wet.</p>', '<del>not</del>'],
+    ['<h2><span style="margin-right:1em">1.2</span><span>Eggs</span></h2>', '## 1.2 Eggs'],
+    ['<h2><button>Exercise</button></h2><p>Press <button>Run</button>.</p>', '## Exercise\n\nPress Run.'],
+    ['<p>Legs: <img src="tick.png" width="16" alt="yes"></p>', 'Legs: yes'],
+    ['<p>Eggs do <span class="tag">not</span> sink in a pond.</p>', 'do not sink'],
+    ['<p>A<a href="#FOOT1"><sup>1</sup></a></p><div id="FOOT1"><p>Mostly.</p></div>', '[^1]: Mostly.'],
     ['<p>See <a href="../b.html">this page</a> too.</p>', '[this page](https://example.org/b.html)'],
   ])('converts %s', async (markup, expected) => {
     const head = `${MATHJAX}<link rel="canonical" href="https://example.org/a/">`
-    const { markdown } = await importArticle(markup + aside, head, { 'a.svg': createSvg('Pond') })
+    const { markdown } = await importArticle(markup, head, { 'a.svg': createSvg('Pond') })
 
     expect(markdown).toContain(expected)
   })
@@ -62,7 +97,7 @@ describe.each([
   it('keeps footnotes', async () => {
     const reference = '<p>Eggs float.<sup id="fnref:a"><a href="#fn:a" class="footnote">1</a></sup></p>'
     const notes = '<div class="footnotes"><ol><li id="fn:a"><p>Mostly. <a href="#fnref:a">↩</a></p></li></ol></div>'
-    const { markdown } = await importWebPage(writePage(createSampleWebPage(reference + PROSE + aside + PROSE + notes)))
+    const { markdown } = await importWebPage(writePage(createSampleWebPage(reference + PROSE + notes)))
 
     expect(markdown).toContain('Eggs float.[^1]\n')
     expect(markdown).toMatch(/later\.\n\n\[\^1\]: Mostly\.\n$/)
@@ -92,6 +127,12 @@ describe('what defuddle drops', () => {
     const { markdown } = await importArticle(`${ASIDE}<form><label>How many legs?</label></form>`)
 
     expect(markdown).toContain('long strings instead of clumps.\n\nHow many legs?')
+  })
+
+  it('is kept if its words are also elsewhere', async () => {
+    const { markdown } = await importArticle(`<p>Toads lay their eggs in long strings instead of clumps.</p>${ASIDE}`)
+
+    expect(markdown.match(/Toads/g)).toHaveLength(2)
   })
 
   it('is kept if it is much of the page', async () => {

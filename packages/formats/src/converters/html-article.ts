@@ -21,10 +21,14 @@ function visitElements(node: HtmlNodes, visit: (element: Element, parent: Elemen
   }
 }
 
-/** A footnote is a list item to which a superscript links, or a sidenote. */
+function mayBeFootnote({ tagName, properties }: Element): boolean {
+  return tagName === 'li' || (/^(?:div|aside|p)$/.test(tagName) && /^(?:fn|foot)\D*\d/i.test(String(properties.id)))
+}
+
+/** A footnote is a block to which a superscript links, or a sidenote. */
 function markListedFootnotes(root: HtmlRoot): void {
   const items = new Map<unknown, Element>()
-  visitElements(root, element => element.tagName === 'li' && items.set(`#${element.properties.id}`, element))
+  visitElements(root, element => mayBeFootnote(element) && items.set(`#${element.properties.id}`, element))
 
   const notes = new Map<Element, Element>()
   visitElements(root, (link, parent) => {
@@ -66,8 +70,8 @@ function convertLink(state: State, link: Element): RootContent[] {
   const children = state.all(link) as PhrasingContent[]
   const text = children.map(child => (child.type === 'text' ? child.value : '')).join('')
 
-  // Links from a footnote back to the text, and from a heading to itself.
-  if (url.startsWith('#') && /^(?:[#¶§^]|↩\p{Variation_Selector}?)$/u.test(text.trim())) return []
+  // Links from a footnote back to the text, from a heading to itself, and to the top of the page.
+  if (url.startsWith('#') && /^(?:[#¶§^↑⇡↓⇣]|↩\p{Variation_Selector}?)$/u.test(text.trim())) return []
   const isImageOnly = !text.trim() && children.every(({ type }) => type === 'image' || type === 'text')
   return !url || url.startsWith('#') || isImageOnly ? children : [{ type: 'link', url, children }]
 }
@@ -83,9 +87,13 @@ function convertCode(state: State, pre: Element): RootContent {
   const code = defaultHandlers.pre(state, pre)
   if (state.inTable) return { type: 'inlineCode', value: code.value.replace(/\s+/g, ' ') }
 
-  const [language] = [pre, ...pre.children].flatMap(node => (node as Element).properties?.dataLang ?? [])
+  const names = [...pre.children, pre].flatMap(node => {
+    const { dataLang = [], className = [] } = (node as Element).properties ?? {}
+    return [dataLang, className].flat()
+  })
   // A name such as `exercise` would make it something other than code.
-  return { ...code, lang: resolveCodeLanguage(String(language ?? '')) }
+  const languages = names.map(name => resolveCodeLanguage(String(name)))
+  return { ...code, lang: languages.find(language => language && language !== 'text') }
 }
 
 /** An italic line below an image is its caption. */
@@ -102,20 +110,24 @@ const HANDLERS = {
   figcaption: convertCaption,
 }
 
+function isBlank(node: Nodes): boolean {
+  if (node.type === 'text') return node.value.trim() === ''
+  return 'children' in node ? (node.children as Nodes[]).every(isBlank) : node.type === 'break'
+}
+
 /** Removes the lists and headings whose content was left out or moved, and rules that then separate nothing. */
 function removeEmptyBlocks(parent: Parents): void {
   const children = (parent.children as Nodes[]).filter(node => {
-    if (!CONTAINERS.includes(node.type) && node.type !== 'heading' && node.type !== 'paragraph') return true
-
-    removeEmptyBlocks(node as Parents)
-    return (node as Parents).children.length > 0
+    if (CONTAINERS.includes(node.type)) removeEmptyBlocks(node as Parents)
+    return !isBlank(node)
   })
 
   const isText = ({ type }: Nodes) => type !== 'thematicBreak' && type !== 'footnoteDefinition'
   const first = children.findIndex(isText)
   const last = children.findLastIndex(isText)
+  const separates = (index: number) => index > first && index < last && children[index - 1]!.type !== 'thematicBreak'
   Object.assign(parent, {
-    children: children.filter(({ type }, index) => type !== 'thematicBreak' || (index > first && index < last)),
+    children: children.filter(({ type }, index) => type !== 'thematicBreak' || separates(index)),
   })
 }
 
@@ -157,6 +169,27 @@ function hideUnknownBlocks(parent: Parents): void {
   if (parent.type === 'listItem' && children.includes(HIDE_END)) parent.spread = true
 }
 
+/** In a paragraph with text, `$$…$$` would be shown inline. */
+function separateDisplayFormulas(parent: Parents): void {
+  const isFormula = (node?: Nodes) => node?.type === 'html' && node.value.startsWith('$$')
+
+  const children = (parent.children as Nodes[]).flatMap((node): Nodes[] => {
+    if (CONTAINERS.includes(node.type)) separateDisplayFormulas(node as Parents)
+    if (node.type !== 'paragraph' || !node.children.some(isFormula)) return [node]
+
+    const runs: PhrasingContent[][] = []
+    for (const [index, child] of node.children.entries()) {
+      const followsFormula = isFormula(node.children[index - 1])
+      if (index === 0 || followsFormula || isFormula(child)) runs.push([])
+      if (child.type === 'text' && followsFormula) child.value = child.value.trimStart()
+      if (child.type === 'text' && isFormula(node.children[index + 1])) child.value = child.value.trimEnd()
+      runs.at(-1)!.push(child)
+    }
+    return runs.map((run): Nodes => ({ type: 'paragraph', children: run })).filter(run => !isBlank(run))
+  })
+  Object.assign(parent, { children })
+}
+
 /** @param html has the marks of `html-marks.ts`, and only URLs that may be published */
 export function convertWebArticle(
   html: string,
@@ -172,5 +205,6 @@ export function convertWebArticle(
   })
   removeEmptyBlocks(tree)
   hideUnknownBlocks(tree)
+  separateDisplayFormulas(tree)
   return formatFrontmatter(frontmatter) + serializeShown(tree.children)
 }

@@ -24,6 +24,8 @@ export interface Appearance {
   /** An image, a gradient or a shadow may set the text off from the background's colour. */
   hasBackdrop: boolean
   variables: Record<string, string>
+  /** Its own declarations, without variables. */
+  style: Style
 }
 
 export const ROOT_APPEARANCE: Appearance = {
@@ -36,6 +38,7 @@ export const ROOT_APPEARANCE: Appearance = {
   background: 'ffffff',
   hasBackdrop: false,
   variables: {},
+  style: new Map(),
 }
 
 const DARK_SCHEME = { colour: { hex: 'ffffff', alpha: 1 }, background: '121212' }
@@ -74,12 +77,12 @@ function parseColour(value: string): Colour | undefined {
   return colour
 }
 
-function readColour(value: string): Colour | undefined {
+export function readColour(value: string): Colour | undefined {
   return colours.getOrInsertComputed(value.replace(/^light-dark\(([^,]*),.*/, '$1'), parseColour)
 }
 
 /** Returns NaN for anything but a length. */
-function toPixels(value = '', whole = 1000): number {
+export function toPixels(value = '', whole = 1000): number {
   const [, size, unit = ''] = RE_LENGTH.exec(value) ?? []
   return Number(size) * (unit === '%' ? whole / 100 : (PIXELS[unit] ?? 1))
 }
@@ -105,13 +108,24 @@ function isOffScreen(style: Style): boolean {
     .some(pixels => pixels <= -OFF_SCREEN_PIXELS || pixels >= 3 * OFF_SCREEN_PIXELS)
 }
 
+/** Returns the size beyond which an element cuts off its content. A side may be infinite. */
+export function measureFrame(style: Style): { width: number; height: number } {
+  function measureSide(side: string, overflow = ''): number {
+    // A box as large as the window holds a part that scrolls.
+    const sizes = [side, `max-${side}`].map(name => toPixels(style.get(name)?.replace(/^100(?:%|\w?v[wh])$/, '')))
+    return /hidden|clip/.test(overflow) ? Math.min(...sizes.filter(Number.isFinite)) : Infinity
+  }
+
+  const [x, y = x] = style.get('overflow')?.split(' ') ?? []
+  return {
+    width: measureSide('width', style.get('overflow-x') ?? x),
+    height: measureSide('height', style.get('overflow-y') ?? y),
+  }
+}
+
 function judgeBox(element: Element, style: Style, opacity: number): Visibility {
   const read = (name: string) => style.get(name) ?? ''
-  const findSmallest = (names: string[]) => Math.min(...names.map(name => toPixels(read(name))).filter(Number.isFinite))
-
-  const isClipping = /hidden|clip/.test(read('overflow') + read('overflow-x') + read('overflow-y'))
-  const height = isClipping ? findSmallest(['height', 'max-height']) : Infinity
-  const width = isClipping ? findSmallest(['width', 'max-width']) : Infinity
+  const { width, height } = measureFrame(style)
   const clip = read('clip-path') || (/absolute|fixed/.test(read('position')) ? read('clip') : '')
 
   const isRemoved = read('display') === 'none' || read('content-visibility') === 'hidden'
@@ -124,8 +138,10 @@ function judgeBox(element: Element, style: Style, opacity: number): Visibility {
   if (opacity <= MAX_INVISIBLE_OPACITY) return mayFadeIn ? 'unknown' : 'hidden'
 
   const isCutOff = Number.isFinite(height) && element.textContent.trim().length > height * CHARACTERS_PER_PIXEL
-  const isPartlyClipped = /^(?!none|auto)./.test(clip) && element.localName !== 'img'
-  return isCutOff || isPartlyClipped || read('z-index').startsWith('-') ? 'unknown' : 'shown'
+  const isPartlyClipped = /^(?!none|auto)./.test(clip)
+  const isTurnedAway = read('backface-visibility') === 'hidden' && /rotate[XY]\(-?180deg/.test(read('transform'))
+  const isObscured = /blur\((?!0)\d/.test(read('filter')) || read('z-index').startsWith('-')
+  return isCutOff || isPartlyClipped || isTurnedAway || isObscured ? 'unknown' : 'shown'
 }
 
 function applyDeclaration(appearance: Appearance, name: string, value: string, parent: Appearance): void {
@@ -164,7 +180,7 @@ export function computeAppearance(element: Element, declared: Style, parent: App
   )
 
   const isDark = element.localName === 'html' && /^(?:only )?dark/.test(style.get('color-scheme') ?? '')
-  const appearance = { ...parent, ...(isDark && DARK_SCHEME), variables }
+  const appearance = { ...parent, ...(isDark && DARK_SCHEME), variables, style }
   for (const [name, value] of style) applyDeclaration(appearance, name, value, parent)
   // The background is drawn only inside the letters.
   if (/(?:^| )text(?: |$)/.test(style.get('background-clip') ?? style.get('background') ?? ''))

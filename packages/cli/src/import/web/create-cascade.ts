@@ -88,13 +88,16 @@ function createAdapter(): Options<Node, Element>['adapter'] {
 /** css-select counts the siblings again for each one, which takes minutes for a long table with striped rows. */
 function createPositionTest(
   getGroup: (sibling: Element) => string,
+  isFromEnd = false,
 ): (element: Element, formula?: string | null) => boolean {
   const positions = new Map<Element, number>()
 
   return (element, formula) => {
     if (!positions.has(element)) {
       for (const siblings of Map.groupBy(element.parentNode!.children, getGroup).values())
-        siblings.forEach((sibling, position) => positions.set(sibling, position))
+        siblings.forEach((sibling, position) =>
+          positions.set(sibling, isFromEnd ? siblings.length - 1 - position : position),
+        )
     }
     // A formula may end in "of SELECTOR", which leaves only some of these elements.
     return nthCheck(formula!.split(' of ')[0]!)(positions.get(element)!)
@@ -107,6 +110,8 @@ function indexRules(rules: StyleRule[]): RuleIndex {
   const pseudos = {
     'nth-child': createPositionTest(() => ''),
     'nth-of-type': createPositionTest(sibling => sibling.localName),
+    'nth-last-child': createPositionTest(() => '', true),
+    'nth-last-of-type': createPositionTest(sibling => sibling.localName, true),
   }
 
   for (const [order, { selectors, declarations, isLayered }] of rules.entries()) {

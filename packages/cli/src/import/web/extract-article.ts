@@ -59,15 +59,32 @@ function countWords(passages: ComparedPassage[]): number {
   return passages.reduce((sum, { wordCount }) => sum + wordCount, 0)
 }
 
+/** A few words, such as a name, may be in the article by chance. */
+function isInArticle({ isKept, wordCount, element }: ComparedPassage): boolean {
+  return isKept && (wordCount >= MIN_SENTENCE_WORDS || /^(?:img|h\d)$/.test(element.localName))
+}
+
+/** A class such as `sidebar` may also be on the element that holds the article, to make room for one. */
+function removeFurniture(main: Element, cleaned: Element, target: ImportTarget): void {
+  const passages = comparePassages(main, cleaned)
+  const article = passages.some(isInArticle) ? passages.filter(isInArticle) : passages
+  const middle = article[Math.floor(article.length / 2)]?.element ?? main
+
+  for (const element of main.querySelectorAll(FURNITURE)) {
+    const isMarginNote = element.localName === 'aside' && element.parentElement === middle.parentElement
+    if (element.contains(middle) || isMarginNote) continue
+
+    if (element.textContent.trim()) target.reportOmission('menus, buttons, banners, sidebars and comments')
+    element.remove()
+  }
+}
+
 /** Returns what defuddle dropped before the article's first sentence or after its last, unless that is much of the page. */
 function findSurroundings(passages: ComparedPassage[]): Set<ComparedPassage> {
-  // A few words, such as a name, may be in the article by chance.
-  const isInArticle = ({ kept, wordCount, element }: ComparedPassage) =>
-    kept !== 'none' && (wordCount >= MIN_SENTENCE_WORDS || /^(?:img|h\d)$/.test(element.localName))
   const first = passages.findIndex(isInArticle)
   const last = passages.findLastIndex(isInArticle)
 
-  const dropped = passages.filter(({ kept }, index) => kept === 'none' && (index < first || index > last))
+  const dropped = passages.filter(({ isKept }, index) => !isKept && (index < first || index > last))
   return new Set(countWords(dropped) > countWords(passages) * MAX_DROPPED_SHARE ? [] : dropped)
 }
 
@@ -76,7 +93,7 @@ function parseDocument(html: string): Document {
 }
 
 /**
- * defuddle also drops asides, forms, lists of links and much else from the middle of an article. It then only tells
+ * defuddle also drops asides, forms, lists of links and single words from the middle of an article. So it only tells
  * where the article starts and ends, and the page's own elements are used.
  */
 export function extractArticle(document: Document, target: ImportTarget): Article {
@@ -89,22 +106,16 @@ export function extractArticle(document: Document, target: ImportTarget): Articl
   const frontmatter = createFrontmatter(document, result, heading && readHeading(heading))
   const cleaned = parseDocument(`<body>${result.content}</body>`).body
 
-  heading?.remove()
-  const firstHeading = cleaned.querySelector('h2')
-  if (firstHeading && readHeading(firstHeading) === frontmatter.title) firstHeading.remove()
-
   const main = body.querySelector('main, [role="main"]') ?? body
-  for (const element of main.querySelectorAll(FURNITURE)) {
-    if (element.textContent.trim()) target.reportOmission('menus, buttons, banners, sidebars and comments')
-    element.remove()
-  }
+  heading?.remove()
+  removeFurniture(main, cleaned, target)
+
+  const firstHeading = main.querySelector('h2')
+  if (firstHeading && readHeading(firstHeading) === frontmatter.title) firstHeading.remove()
 
   const passages = comparePassages(main, cleaned)
   const surroundings = findSurroundings(passages)
   for (const description of describeLosses(passages, surroundings)) target.reportOmission(description)
-
-  const isComplete = passages.every(passage => passage.kept === 'all' || surroundings.has(passage))
-  if (isComplete) return { content: cleaned, frontmatter }
 
   for (const { nodes } of surroundings) nodes.forEach(node => node.remove())
   return { content: main, frontmatter }

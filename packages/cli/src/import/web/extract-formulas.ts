@@ -7,6 +7,7 @@ import { createFormulaMark, UNKNOWN_MARK } from '#formats/web-page'
 const RENDERED_FORMULA = '.katex, .mwe-math-element, mjx-container, math, img.latex, d-math, dt-math'
 const DISPLAY_FORMULA = '.katex-display *, [display="block"], [display="true"], [block]'
 const MATHJAX_OUTPUT = '[class^="MathJax"], [class^="mjx-chtml"]'
+const RE_COMMENT = /<!--.*?-->/gs
 const VERBATIM = new Set(['pre', 'code', 'kbd', 'samp', 'script', 'style', 'svg'])
 /** No alternative passes another opening delimiter, so an unclosed one costs little. */
 const RE_TEX =
@@ -26,7 +27,8 @@ function readTex(element: Element): string | undefined {
 
   for (const unseen of math.querySelectorAll('annotation, annotation-xml, mphantom')) unseen.remove()
   try {
-    return MathMLToLaTeX.convert(math.outerHTML)
+    // The converter drops an operator that has a comment beside it.
+    return MathMLToLaTeX.convert(math.outerHTML.replace(RE_COMMENT, ''))
   } catch {
     // The MathML is invalid.
     return undefined
@@ -43,12 +45,17 @@ function replaceElement(element: Element, text: string): void {
 
 /** Reads what KaTeX or MathJax has rendered, and MathML. Their TeX is in hidden elements, so this must run first. */
 export function extractRenderedFormulas(document: Document, formulas: Formula[], target: ImportTarget): void {
-  const addFormula = (formula: Formula) => createFormulaMark(formulas.push(formula) - 1)
+  function replaceFormula(element: Element, formula: Formula): void {
+    // Code can't hold a formula, so it gets the TeX, or a lone symbol itself.
+    const text = element.textContent.trim()
+    if (element.closest('pre, code')) replaceElement(element, text.length === 1 ? text : formula.tex)
+    else replaceElement(element, createFormulaMark(formulas.push(formula) - 1))
+  }
 
   for (const script of document.body.querySelectorAll('script[type^="math/tex"]')) {
     while (script.previousElementSibling?.matches(MATHJAX_OUTPUT)) script.previousElementSibling.remove()
     const tex = script.textContent.replace(/% <!\[CDATA\[|%\]\]>/g, '')
-    replaceElement(script, addFormula({ tex, isDisplay: script.getAttribute('type')!.includes('display') }))
+    replaceFormula(script, { tex, isDisplay: script.getAttribute('type')!.includes('display') })
   }
 
   for (const element of document.body.querySelectorAll(RENDERED_FORMULA)) {
@@ -56,7 +63,7 @@ export function extractRenderedFormulas(document: Document, formulas: Formula[],
 
     const tex = readTex(element)
     const isDisplay = element.matches(DISPLAY_FORMULA) || Boolean(element.querySelector('math[display="block"]'))
-    if (tex) replaceElement(element, addFormula({ tex, isDisplay }))
+    if (tex) replaceFormula(element, { tex, isDisplay })
     else target.reportOmission('formulas that have neither TeX nor MathML')
   }
 }

@@ -10,16 +10,14 @@ interface Passage {
 
 export interface ComparedPassage extends Passage {
   wordCount: number
-  /** How much of it the article has. */
-  kept: 'all' | 'part' | 'none'
+  /** Whether the article has most of it. */
+  isKept: boolean
 }
 
 const RE_WORD = /[\p{L}\p{N}]+/gu
 const RE_BLOCK =
   /^(?:p|div|li|d[td]|tr|pre|h\d|blockquote|(?:fig)?caption|summary|section|article|main|aside|header|footer|form|img)$/
 const RE_WORD_BREAK = /^(?:br|td|th|sup)$/
-/** A footnote's new number changes two pairs of words, and a lost phrase more. */
-const LOST_PHRASE = '----'
 
 function listPassages(root: Element): Passage[] {
   const passages: Passage[] = []
@@ -63,12 +61,9 @@ export function comparePassages(page: Element, article: Element): ComparedPassag
     const words = listWords(passage)
     if (words.length === 0) return []
 
-    const signs = listPairs(words)
-      .map(pair => (known.has(pair) ? '+' : '-'))
-      .join('')
-    const isLost = signs.replaceAll('-', '').length < signs.length / 2
-    const kept = isLost ? 'none' : signs.includes(LOST_PHRASE) ? 'part' : 'all'
-    return [{ ...passage, wordCount: words.length, kept }]
+    const pairs = listPairs(words)
+    const isKept = pairs.filter(pair => known.has(pair)).length >= pairs.length / 2
+    return [{ ...passage, wordCount: words.length, isKept }]
   })
 }
 

@@ -9,7 +9,7 @@ import pLimit from 'p-limit'
 import { parseFragment, serialize } from 'parse5'
 import { rethrowUnlessSystemError, UserError } from '#base/errors'
 import { isWithin } from '#base/paths'
-import { isRemoteUrl } from '#compiler/utils'
+import { isLocalPath, isRemoteUrl } from '#compiler/utils'
 import { stripImageMetadata } from '#formats/images'
 import { UNKNOWN_MARK } from '#formats/web-page'
 import { MAX_IMAGE_BYTES } from '../../deck/image-lookup.ts'
@@ -86,10 +86,11 @@ export function extractImages(document: Document): ImageSource[] {
 
     const image = document.createElement('img')
     image.setAttribute('src', `${PLACEHOLDER}${sources.push({ urls, alt }) - 1}.png`)
-    // An emoji's image has the character as its alt text.
-    const emoji = /^\p{RGI_Emoji}$/v.test(alt) ? alt : ''
+    // A small image, such as an emoji or a tick in a table, stands for its alt text.
+    const isText = /^\p{RGI_Emoji}$/v.test(alt) || (isIcon(element) && element.matches('img:not(a *)'))
+    const text = isText && !isLocalPath(alt.replace(UNKNOWN_MARK, '')) ? alt : ''
     const whole = element.closest('picture') ?? element
-    whole.replaceWith(urls.length > 0 && !emoji ? image : emoji)
+    whole.replaceWith(urls.length > 0 && !isText ? image : text)
   }
   return sources
 }

@@ -1,5 +1,6 @@
 /** Rewrites the markup of site generators and old pages in the form that Markdown has. */
 
+const HEADINGS = 'h1, h2, h3, h4, h5, h6'
 const LINE_NUMBERS = '.gutter, .rouge-gutter, .linenos, pre .lineno, pre .ln, .lntd:has(.lnt)'
 const RE_LANGUAGE = /(?:^|\s)(?:language-|lang-|hl-|highlight-(?:source-)?(?!er)|sourceCode |brush: ?)([\w+#-]+)/
 const RE_NO_LANGUAGE = /^(?:plaintext|default|none|fallback)$/
@@ -35,9 +36,26 @@ function labelCode(pre: Element): void {
 
   const language = code.getAttribute('data-lang') ?? pre.getAttribute('data-language') ?? RE_LANGUAGE.exec(classes)?.[1]
   if (language && !RE_NO_LANGUAGE.test(language)) code.setAttribute('data-lang', language)
+
+  // A word in the frame of a code block names its language or its role, and starts no section.
+  const label = pre.previousElementSibling
+  const word = label?.matches(HEADINGS) ? label.textContent.trim().toLowerCase() : ''
+  if (!/^\w+$/.test(word) || !pre.parentElement!.matches('div[class*="code"]')) return
+  if (word === language) label!.remove()
+  else renameElement(label!, 'p')
+}
+
+/** Other buttons are removed, but these are part of a sentence, or the title of a section that they open. */
+function unwrapButtons(body: Element): void {
+  for (const button of body.querySelectorAll('button')) {
+    const isTitle = button.closest(HEADINGS)?.textContent.trim() === button.textContent.trim()
+    if (isTitle || button.closest('p') || button.querySelector(HEADINGS)) renameElement(button, 'span')
+  }
 }
 
 export function normalizeMarkup(body: Element, title?: Element): void {
+  for (const reading of body.querySelectorAll('rt')) reading.replaceWith(`(${reading.textContent})`)
+  unwrapButtons(body)
   for (const gutter of body.querySelectorAll(LINE_NUMBERS)) gutter.remove()
   body.querySelectorAll('pre').forEach(labelCode)
   demoteHeadings(body, title)

@@ -32,12 +32,12 @@ const RE_OTHER_MEDIUM =
   /print|speech|dark|portrait|forced-colors|reduce\b|prefers-contrast|hover: ?none|coarse|max-height|scripting: ?none/
 const RE_WIDTH = /(not )?\((min|max)-(?:device-)?width: ?([\d.]+)(r?em)?/g
 const RE_IMPORT = /^(?:url\()?"([^"]*)"\)?(.*)/
-/** Other properties don't decide whether text is visible. Each of these includes its longhands. */
+/** Other properties don't decide whether text is visible, or what it means. Each of these includes its longhands. */
 const PROPERTIES = [
   'display visibility content-visibility opacity filter animation transition z-index',
-  'color background font text-fill-color text-indent text-shadow',
-  'position inset left right top bottom margin transform translate scale',
-  'width height max-width max-height overflow clip',
+  'color background font text-fill-color text-indent text-shadow text-decoration vertical-align',
+  'position float inset left right top bottom margin transform translate scale',
+  'width height max-width max-height overflow clip aspect-ratio object backface-visibility',
 ].join(' ')
 const RE_VISIBILITY_PROPERTY = new RegExp(`^(?:--|(?:-webkit-)?(?:${PROPERTIES.replaceAll(' ', '|')})\\b)`)
 

@@ -81,10 +81,13 @@ export async function readWebPage(
   resolveLinks(content, page, target)
   await importImages(content, images, page, target, downloadImages || !page.file)
 
+  if (content.querySelector('ol[type]:not([type="1"])'))
+    target.reportOmission('the letters and Roman numerals of lists, which become numbers')
+
   const html = content.innerHTML
   if (html.includes(UNKNOWN_MARK))
     target.reportOmission(
-      'content that is collapsed or may be invisible, now between "slide: hide start" and "hide end"',
+      'content that is collapsed, or may be covered, cropped or invisible, now between "slide: hide start" and "hide end"',
     )
 
   try {

@@ -103,6 +103,13 @@ describe("text that a slide doesn't show", () => {
         writePicture(AROUND, 'r:embed="blue"'),
       ],
     ],
+    [
+      'under a thick line',
+      [
+        writeBody(writeLines('ZQ answer')),
+        writeShape('', { frame: [40, 132, 300, 0], fill: `<a:ln w="381000">${writeFill('000000')}</a:ln>` }),
+      ],
+    ],
     ['under ink', [writeBody(writeLines('ZQ answer')), writeInk([40, 110, 300, 50])]],
     ['white on a white picture', [writePicture(AROUND, 'r:embed="white"'), writeText(writeFill('FFFFFF'))]],
     ['partly off the slide', [writeText('', [640, 300, 300, 40], 'The answer is ZQ')]],

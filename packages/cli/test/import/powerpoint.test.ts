@@ -73,6 +73,13 @@ describe('slides', () => {
     expect(omissions).toEqual([expect.stringContaining('3: slide without a title')])
   })
 
+  it('leaves out and lists an empty slide', async () => {
+    const { markdown, omissions } = await importPowerPoint(createPowerPoint([{}, { title: 'Pond life' }]))
+
+    expect(markdown.trim()).toBe('---\ntitle: "Pond life"\ndensity: "slides"\n---')
+    expect(omissions).toEqual(['1: slide that shows only its design'])
+  })
+
   it('writes two bodies as columns, from left to right', async () => {
     const column = (x: number, text: string) =>
       writeShape(writeLines(text), { placeholder: 'idx="1"', frame: [x, 120, 300, 300] })

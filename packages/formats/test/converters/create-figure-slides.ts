@@ -18,6 +18,8 @@ type Frame = [x: number, y: number, width: number, height: number]
 export interface DrawnSlide {
   shapes: string[]
   background?: string
+  /** The ID of a shape that appears on a click. */
+  lateId?: number
   /** Each is an ID, a type and a target. */
   relationships?: string[][]
 }
@@ -88,9 +90,11 @@ export function createDrawnDeck(
 ): Uint8Array {
   const parts = { ...createTemplateParts(), ...extraParts }
 
-  slides.forEach(({ shapes, background = 'FFFFFF', relationships = [] }, index) => {
+  slides.forEach(({ shapes, background = 'FFFFFF', lateId, relationships = [] }, index) => {
     const content = `<p:bg><p:bgPr>${toFill(background)}</p:bgPr></p:bg><p:spTree>${shapes.join('')}</p:spTree>`
-    parts[`slides/${index}.xml`] = `<p:sld ${NAMESPACES}><p:cSld>${content}</p:cSld></p:sld>`
+    const effect = `<p:cTn presetClass="entr" nodeType="clickEffect"><p:spTgt spid="${lateId}"/></p:cTn>`
+    const timing = lateId ? `<p:timing><p:seq><p:cTn nodeType="mainSeq">${effect}</p:cTn></p:seq></p:timing>` : ''
+    parts[`slides/${index}.xml`] = `<p:sld ${NAMESPACES}><p:cSld>${content}</p:cSld>${timing}</p:sld>`
     const layout = ['layout', 'slideLayout', '/ppt/slideLayouts/layout3.xml']
     parts[`slides/_rels/${index}.xml.rels`] = renderRelationships(layout, ...relationships)
   })

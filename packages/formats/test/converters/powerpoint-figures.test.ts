@@ -96,6 +96,14 @@ describe('grouping', () => {
     expect(groupDeck(deck, false).figures).toEqual([])
   })
 
+  it('keeps a picture that appears later out of the figure around it', () => {
+    const answer = drawPicture([400, 320, 200, 50], 'r:embed="answer"').replace('id="4"', 'id="9"')
+    const shapes = [PHOTO, answer, drawPicture([400, 400, 200, 100], 'r:embed="photo"')]
+    const { figures } = groupDeck(createDrawnDeck([{ shapes, lateId: 9, relationships: IMAGES }]), true)
+
+    expect(figures.map(({ xml }) => xml.includes('answer'))).toEqual([false])
+  })
+
   it("reads SmartArt's labels from its drawing, unless something is in front", () => {
     const smartArt = drawGraphic([50, 50, 300, 300], 'diagram', '<relIds r:dm="data"/>')
     const relationships = [

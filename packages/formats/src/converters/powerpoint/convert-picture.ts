@@ -9,7 +9,7 @@ import { isJpeg } from '../../images/strip-jpeg.ts'
 import { stripImageMetadata } from '../../images/strip-metadata.ts'
 import { findChild, getAttribute, getChildren } from '../office/xml.ts'
 import { readCrop } from '../word/images.ts'
-import { getTarget } from './read-presentation.ts'
+import { getImagePath } from './read-presentation.ts'
 
 const WEB_FORMATS = ['png', 'jpeg', 'gif', 'svg']
 const RE_PATH = /[a-z]:[\\/]|\\|(?:^|\s)[~.]{0,2}\/\S|\.(?:png|jpe?g|gif|bmp|tiff?|svg|[ew]mf|webp|heic|pdf|eps)\b/i
@@ -48,7 +48,7 @@ export async function convertPicture(
   { cropImage, saveImage, report }: SlideServices,
 ): Promise<Image | undefined> {
   const { archive, box: slideBox } = slide.presentation
-  const path = getTarget(slide, getAttribute(image, 'r:embed')?.value) ?? ''
+  const path = getImagePath(slide, image)
   const stored = archive.getImage(path)
   if (!image || !stored) {
     report(getAttribute(image, 'r:link') ? 'linked picture' : 'picture that is missing or in an unknown format')

@@ -1,9 +1,9 @@
 /** Tells a slide's title, footers and logos from its content. */
 import type { SourceShape, SourceSlide } from './types.ts'
 import { getArea } from '../../pptx/boxes.ts'
-import { findChild, getAttribute } from '../office/xml.ts'
+import { findChild } from '../office/xml.ts'
 import { readShapeParagraphs } from './read-paragraphs.ts'
-import { getTarget } from './read-presentation.ts'
+import { getImagePath } from './read-presentation.ts'
 
 const FOOTER_TYPES = ['dt', 'ftr', 'sldNum', 'hdr']
 const MAX_TITLE_LENGTH = 80
@@ -17,8 +17,8 @@ export const isFooter = ({ placeholder = '' }: SourceShape): boolean => FOOTER_T
 /** A small picture that was pasted into the header or the footer of many slides. */
 export function isLogo({ element, kind, box }: SourceShape, slide: SourceSlide): boolean {
   const { box: slideBox, repeatedImages } = slide.presentation
-  const path = getTarget(slide, getAttribute(findChild(element, 'blipFill', 'a:blip'), 'r:embed')?.value)
-  if (kind !== 'picture' || !repeatedImages.has(path ?? '')) return false
+  const path = getImagePath(slide, findChild(element, 'blipFill', 'a:blip'))
+  if (kind !== 'picture' || !repeatedImages.has(path)) return false
 
   const middle = (box.y + box.height / 2) / slideBox.height
   return getArea(box) < MAX_LOGO_AREA * getArea(slideBox) && (middle < BAND || middle > 1 - BAND)

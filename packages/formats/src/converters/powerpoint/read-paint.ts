@@ -3,13 +3,14 @@ import type { Element } from '@xmldom/xmldom'
 import type { Point } from '#base/geometry'
 import type { Box } from '../../pptx/types.ts'
 import type { SlideServices, SourceShape, SourceSlide, XmlPart } from './types.ts'
+import { inflateBox } from '../../pptx/boxes.ts'
 import { findFill } from '../../pptx/template/read-artwork.ts'
 import { WHITE } from '../colours.ts'
 import { readFillColor } from '../office/read-colors.ts'
-import { findChild, findDescendants, getAttribute, getChildren, getName } from '../office/xml.ts'
+import { findChild, findDescendants, getChildren, getName } from '../office/xml.ts'
 import { isRotated, readCrop } from '../word/images.ts'
-import { getTarget } from './read-presentation.ts'
-import { findInherited, readFlag } from './read-shapes.ts'
+import { getImagePath } from './read-presentation.ts'
+import { EMU_PER_POINT, findInherited, readFlag } from './read-shapes.ts'
 
 export interface Paint {
   /** `RRGGBB`, or undefined if it is unknown. */
@@ -28,6 +29,8 @@ interface PaintContext extends Pick<SlideServices, 'readThumbnail'> {
 }
 
 export const UNKNOWN_PAINT: Paint = { opacity: 1, isExact: false }
+/** In points. */
+const MIN_COVER_STROKE = 8
 const RE_RECTANGLE = /rect$|^flowChart(?:Alternate)?Process$/i
 const RE_OUTLINE = /brace|bracket|connector\d|^(?:line|arc|frame|donut|noSmoking)/i
 
@@ -56,7 +59,7 @@ export function readPaint(fill: Element | undefined, { colors }: SourceSlide): P
 /** A thumbnail blurs detail, so its colours are guesses. */
 function createImagePainter(fill: Element, box: Box, { part, readThumbnail }: PaintContext): Painter {
   const image = findChild(fill, 'a:blip')
-  const path = getTarget(part, getAttribute(image, 'r:embed')?.value)
+  const path = getImagePath(part, image)
   if (!image || !path || isRotated(image)) return () => UNKNOWN_PAINT
 
   const { left = 0, top = 0, right = 0, bottom = 0 } = readCrop(image) ?? {}
@@ -122,7 +125,19 @@ function isInEllipse({ x, y, width, height }: Box, [pointX, pointY]: Point): boo
   return Math.hypot((pointX - x) / width - 0.5, (pointY - y) / height - 0.5) <= 0.5
 }
 
-/** Returns undefined for a shape that fills nothing. Any outline but a rectangle is taken for an ellipse. */
+/** A thick line along a line of text, or a scribble, blacks it out. */
+function createStrokePainter({ element, box }: SourceShape, slide: SourceSlide): Painter | undefined {
+  const line = findChild(element, 'spPr', 'a:ln')
+  const width = Number(line?.getAttribute('w')) / EMU_PER_POINT || 0
+  const paint = readPaint(findFillChild(line) ?? findChild(element, 'style', 'a:lnRef'), slide)
+  const isDense = box.height <= 2 * width || findChild(element, 'spPr', 'a:custGeom')
+  if (!paint || width < MIN_COVER_STROKE || !isDense) return undefined
+
+  const area = inflateBox(box, width / 2)
+  return point => (isInside(area, point) ? { ...paint, isExact: false } : undefined)
+}
+
+/** Returns undefined for a shape that covers nothing. Any outline but a rectangle is taken for an ellipse. */
 export function createShapePainter(shape: SourceShape, context: PaintContext): Painter | undefined {
   const { element, kind, box, rotation } = shape
   const fill = findShapeFill(shape)
@@ -133,7 +148,7 @@ export function createShapePainter(shape: SourceShape, context: PaintContext): P
   const geometry = custom ? '' : (findInherited(shape.sources, 'spPr', 'a:prstGeom')?.getAttribute('prst') ?? 'rect')
   const usesBackground = readFlag(element, 'useBgFill')
   const isFilled = usesBackground || (fill && fill.localName !== 'noFill')
-  if (!isFilled || kind === 'connector' || RE_OUTLINE.test(geometry)) return undefined
+  if (!isFilled || kind === 'connector' || RE_OUTLINE.test(geometry)) return createStrokePainter(shape, context.slide)
 
   const paintAt = usesBackground ? createBackgroundPainter(context) : createFillPainter(fill, box, context)
   const isRectangle = RE_RECTANGLE.test(geometry)

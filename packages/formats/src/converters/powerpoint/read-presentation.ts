@@ -1,4 +1,5 @@
 /** Reads the list of slides, and each slide with the parts that it inherits from. */
+import type { Element } from '@xmldom/xmldom'
 import type { OfficeArchive } from '../office/open-archive.ts'
 import type { Presentation, SourceShape, SourceSlide, XmlPart } from './types.ts'
 import { UserError } from '#base/errors'
@@ -27,6 +28,11 @@ export function findTarget(part: Pick<XmlPart, 'relationships'> | undefined, typ
 
 export function getTarget(part: XmlPart, id: string | undefined): string | undefined {
   return part.relationships.find(entry => entry.id === id)?.target
+}
+
+/** @param image an `a:blip` */
+export function getImagePath(part: XmlPart, image: Element | undefined): string {
+  return getTarget(part, getAttribute(image, 'r:embed')?.value) ?? ''
 }
 
 function findRepeatedImages(archive: OfficeArchive, slidePaths: string[]): Set<string> {

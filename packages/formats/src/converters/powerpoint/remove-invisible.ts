@@ -22,6 +22,8 @@ const MIN_OPACITY = 0.1
 const MIN_COVER_OPACITY = 0.85
 /** In points. */
 const MIN_TEXT_SIZE = 3
+/** In points. A thick line reaches beyond its box. */
+const STROKE_REACH = 36
 /** A picture may touch a letter without hiding a word. */
 const MIN_SAMPLES_UNDER_PICTURE = 2
 
@@ -182,7 +184,7 @@ export function removeInvisible(
   function checkFrame(frame: FilledFrame, shape: SourceShape): void {
     const estimates = ERRORS.map(error => estimateText(frame, error).samples)
     const pointsByRun = estimates.map(samples => Map.groupBy(samples, ({ run }) => run))
-    const bounds = getBounds(estimates.flat().map(({ point }) => point))
+    const bounds = inflateBox(getBounds(estimates.flat().map(({ point }) => point)), STROKE_REACH)
     const near = layers.filter(layer => intersectBoxes(layer.shape.box, bounds))
     const behind = near.filter(layer => layer.shape.zIndex <= shape.zIndex && layer.shape.kind !== 'table')
     const backdrops = [() => frame.paint, ...behind.map(({ paintAt }) => paintAt), ...templatePainters]

@@ -92,11 +92,17 @@ function readCover({ title, layout, body }: ConvertedSlide, figures: RenderedFig
   return { subtitle, image, hasOtherImages: images.length > (image ? 1 : 0) }
 }
 
+const isEmpty = ({ title, body, privateBlocks }: ConvertedSlide) =>
+  title.length + body.length + privateBlocks.length === 0
+
 export function writeMarkdown(
-  slides: ConvertedSlide[],
+  converted: ConvertedSlide[],
   figures: RenderedFigures,
   report: ImportTarget['reportOmission'],
 ): string {
+  converted.filter(isEmpty).forEach(({ number }) => report('slide that shows only its design', number))
+  const slides = converted.filter(slide => !isEmpty(slide))
+
   const first = slides.find(({ isHidden }) => !isHidden)
   const cover = first && readCover(first, figures)
   if (cover?.hasOtherImages) report('logo or further picture on the cover', first?.number)

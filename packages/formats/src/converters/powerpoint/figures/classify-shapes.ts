@@ -3,9 +3,9 @@ import type { Element } from '@xmldom/xmldom'
 import type { SourceShape, SourceSlide } from '../types.ts'
 import { getArea, intersectBoxes } from '../../../pptx/boxes.ts'
 import { findFill } from '../../../pptx/template/read-artwork.ts'
-import { findChild, findDescendants, getAttribute, getChildren } from '../../office/xml.ts'
+import { findChild, findDescendants, getChildren } from '../../office/xml.ts'
 import { isRotated, readCornerRadius } from '../../word/images.ts'
-import { getTarget } from '../read-presentation.ts'
+import { getImagePath } from '../read-presentation.ts'
 import { listLeaves } from '../read-shapes.ts'
 
 /** `body` is never part of a figure. A `label` or a `picture` is one only with other shapes. */
@@ -63,7 +63,7 @@ function isPlainPicture({ element }: SourceShape, slide: SourceSlide): boolean {
   const [image] = findDescendants(element, ['a:blip'])
   if (!image) return true
 
-  const path = getTarget(slide, getAttribute(image, 'r:embed')?.value) ?? ''
+  const path = getImagePath(slide, image)
   const hasOwnLook = isRotated(image) || readCornerRadius(image) === undefined || getChildren(image).some(isEffect)
   return !hasOwnLook && !RE_PRINT_FORMAT.test(path)
 }

@@ -92,19 +92,25 @@ function joinByClick(clusters: Cluster[], diagrams: Cluster[], hasText: boolean,
 
 /** Returns the figure, and if boxes leave it, a second one without them. */
 function createStages(members: SourceShape[], box: Box, { slide, animations, report }: FigureContext): FigureStage[] {
-  const figure = createFigure(slide, members, box)
   const clicks = [...members, ...listLeaves(members)].map(({ id }) => animations.getClick(id))
   const click = Math.min(...clicks)
+  const lastClick = Math.max(...clicks)
 
-  const leaving = slide.shapes.filter(shape => isLeavingBox(shape, animations) && isNear(box, shape.box, -MIN_OVERLAP))
-  if (leaving.length === 0) {
-    if (new Set(clicks).size > 1) report('clicks within a diagram, which appears at once')
-    return [{ figure, click }]
-  }
+  // What comes later may be an answer, and covers nothing yet.
+  const shapes = slide.shapes.filter(({ id }) => animations.getClick(id) <= lastClick)
+  const figure = createFigure({ ...slide, shapes }, members, box)
+  if (lastClick > click) report('clicks within a diagram, which appears at once')
+
+  const leaving = shapes.filter(shape => isLeavingBox(shape, animations) && isNear(box, shape.box, -MIN_OVERLAP))
+  if (leaving.length === 0) return [{ figure, click }]
 
   const stays = (shape: SourceShape) => !leaving.includes(shape)
-  const uncovered = createFigure({ ...slide, shapes: slide.shapes.filter(stays) }, members.filter(stays), box)
   const exitClick = Math.max(click, ...leaving.map(({ id }) => animations.getExitClick(id)!))
+  const remaining = slide.shapes.filter(
+    shape => stays(shape) && animations.getClick(shape.id) <= Math.max(lastClick, exitClick),
+  )
+  const uncovered = createFigure({ ...slide, shapes: remaining }, members.filter(stays), box)
+
   // The labels would give the answers away.
   return [
     { figure: { ...figure, labels: [] }, click },

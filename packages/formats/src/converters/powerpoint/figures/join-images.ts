@@ -2,8 +2,8 @@
 import type { SourceShape, SourceSlide } from '../types.ts'
 import type { Cluster } from './find-clusters.ts'
 import { inflateBox, intersectBoxes, uniteBoxes } from '../../../pptx/boxes.ts'
-import { findChild, getAttribute } from '../../office/xml.ts'
-import { getTarget } from '../read-presentation.ts'
+import { findChild } from '../../office/xml.ts'
+import { getImagePath } from '../read-presentation.ts'
 import { mergeClusters } from './find-clusters.ts'
 
 export const MAX_IMAGES_IN_ROW = 4
@@ -11,8 +11,8 @@ export const MAX_IMAGES_IN_ROW = 4
 const CAPTION_REACH = 16
 
 function isAnimated({ element }: SourceShape, slide: SourceSlide): boolean {
-  const path = getTarget(slide, getAttribute(findChild(element, 'blipFill', 'a:blip'), 'r:embed')?.value)
-  return /\.gif$/i.test(path ?? '')
+  const path = getImagePath(slide, findChild(element, 'blipFill', 'a:blip'))
+  return /\.gif$/i.test(path)
 }
 
 function isRow(images: Cluster[]): boolean {

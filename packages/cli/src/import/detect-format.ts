@@ -13,6 +13,8 @@ const MAX_FILE_BYTES = 500_000_000
 const HEAD_BYTES = 1024
 const RE_PDF = /%PDF-\d/
 const RE_HTML = /<(?:!doctype html|html)\b/i
+/** A page that was saved as a single file, whose HTML is encoded. */
+const RE_WEB_ARCHIVE = /^Content-Type: multipart\//im
 const ZIP_SIGNATURE = 'PK\x03\x04'
 /** Of Office before 2007, and of any Office file with a password. */
 const COMPOUND_FILE_SIGNATURE = '\xD0\xCF\x11\xE0'
@@ -21,6 +23,7 @@ const RE_SIGNED_EXTENSION = /^(?:pptx|pdf|docx|odt|rtf)$/
 const TEXT_FORMATS = new Map<string, ImportFormat>([
   ['html', 'html'],
   ['htm', 'html'],
+  ['xhtml', 'html'],
   ['ipynb', 'ipynb'],
   ['rst', 'rst'],
   ['tex', 'tex'],
@@ -99,6 +102,9 @@ export async function detectFormat(path: string): Promise<ImportFormat> {
   const extension = extname(path).slice(1).toLowerCase()
   const format = (await detectBySignature(path, head, extension)) ?? TEXT_FORMATS.get(extension)
   if (format) return format
+
+  if (RE_WEB_ARCHIVE.test(head) || /^(?:mht|mhtml|webarchive)$/.test(extension))
+    throw new UserError("a web archive can't be imported. Open it in a browser, and save it as a complete page")
 
   // A browser saves a page under any name, such as index.php.
   if (RE_HTML.test(head) && !RE_SIGNED_EXTENSION.test(extension) && !isArticle(path)) return 'html'

@@ -110,6 +110,8 @@ describe("what a page doesn't show", () => {
   it.each([
     '#b { display: none } .a.a.a { display: block }',
     '.a:not(:focus) { display: none }',
+    'article h1 ~ p ~ .a { display: none }',
+    'p:nth-last-child(2) { display: none }',
     'p:nth-of-type(2) { display: none }',
     '.md\\:gone { display: none }',
     'b { color: red; ; oops } .a { display: none',
@@ -123,6 +125,7 @@ describe("what a page doesn't show", () => {
     '@media print { .a { display: none } }',
     '@media (max-width: 600px) { .a { display: none } }',
     '.a { display: none } article .a { display: block }',
+    '.a ~ p b, h2 ~ .a { display: none }',
     '.a::before, .a:hover { display: none }',
     '.a { visibility: hidden; font-size: 0 } .a b { visibility: visible; font-size: 1rem }',
     'body { background: #111; color: white }',

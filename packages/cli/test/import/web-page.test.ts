@@ -2,6 +2,7 @@ import { Buffer } from 'node:buffer'
 import { truncateSync } from 'node:fs'
 import { describe, expect, it, vi } from 'vitest'
 import { buildReadingView } from '#compiler'
+import { detectFormat } from '../../src/import/detect-format.ts'
 import { createSvg } from '../remote-images/image-server.ts'
 import { createSampleWebPage, PROSE } from './create-sample-web-page.ts'
 import { importWebPage, writePage } from './import-web-page.ts'
@@ -75,7 +76,7 @@ describe('the markup of an article', () => {
     ['<p><math><mi>n</mi><mo>−<!-- minus --></mo><mn>1</mn></math></p>', '$n - 1$'],
     ['<p>If <d-math>a_1</d-math></p><d-math block>b_2</d-math>', 'If $a_1$\n\n$$b_2$$'],
     ['<pre>a <math><mo>←</mo></math> <d-math>b_2</d-math></pre>', 'a ← b_2'],
-    ['<pre class="r"><code>a</code></pre>', '```r\na'],
+    ['<pre class="notranslate r"><span class="c">a</span></pre>', '```r\na'],
     ['<div class="highlight-python3"><pre>a</pre></div>', '```python\na'],
     ['<pre><code class="language-exercise">a</code></pre>', '```\na'],
     ['<div class="codewrapper"><h3>BASH</h3><pre class="sourceCode bash">ls</pre></div>', 'later.\n\n```bash\nls'],
@@ -193,6 +194,19 @@ it.each([
   ['<div>'.repeat(999), 'nested more than'],
 ])('explains a page that it cannot read (%#)', async (html, message) => {
   await expect(importWebPage(writePage(html))).rejects.toThrow(message)
+})
+
+it('reads XHTML with its own charset and empty elements', async () => {
+  const xml = '<?xml version="1.0" encoding="ISO-8859-1"?><html><head><title/></head><body>caf\xE9</body></html>'
+  const page = writePage('', { 'a.xhtml': Buffer.from(xml, 'latin1') })
+
+  expect((await importWebPage(page.replace('page.html', 'a.xhtml'))).markdown).toBe('café\n')
+})
+
+it('refuses a web archive, whose styles are encoded', async () => {
+  const page = writePage('', { a: 'MIME-Version: 1.0\nContent-Type: multipart/related\n\n<html><p style=3D"">' })
+
+  await expect(detectFormat(page.replace('page.html', 'a'))).rejects.toThrow('save it as a complete page')
 })
 
 it('refuses a page over 20 MB', async () => {

@@ -12,7 +12,7 @@ export const isDocument = (path: string): boolean => /\.(?:docx|ipynb)$/i.test(p
 export const isPandocDocument = (path: string): boolean => /\.(?:rst|tex|rtf|odt)$/i.test(path)
 
 /** Formats that only `podium import` reads, because the author should check the result first. */
-export const needsImport = (path: string): boolean => /\.(?:pptx|pdf|html?)$/i.test(path)
+export const needsImport = (path: string): boolean => /\.(?:pptx|pdf|x?html?|mht(?:ml)?)$/i.test(path)
 
 /** Files that `unpack` turns into articles and assets: ZIP archives and documents. */
 export const isArchive = (path: string): boolean => isDocument(path) || /\.zip$/i.test(path)

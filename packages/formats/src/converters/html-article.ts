@@ -87,7 +87,7 @@ function convertCode(state: State, pre: Element): RootContent {
   const code = defaultHandlers.pre(state, pre)
   if (state.inTable) return { type: 'inlineCode', value: code.value.replace(/\s+/g, ' ') }
 
-  const names = [...pre.children, pre].flatMap(node => {
+  const names = [...pre.children.filter(node => (node as Element).tagName === 'code'), pre].flatMap(node => {
     const { dataLang = [], className = [] } = (node as Element).properties ?? {}
     return [dataLang, className].flat()
   })

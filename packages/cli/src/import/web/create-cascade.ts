@@ -51,9 +51,13 @@ function findKey(compound = ''): string {
   return key.replaceAll('\\', '').toLowerCase()
 }
 
+function removeArguments(selector: string): string {
+  return selector.replace(RE_ARGUMENTS, '').replace(RE_ARGUMENTS, '').replace(RE_ARGUMENTS, '')
+}
+
 /** Returns a key of some ancestor, and one of the element itself. Only elements with both are tested. */
 function findKeys(selector: string): [scope: string, subject: string] {
-  const plain = selector.replace(RE_ARGUMENTS, '').replace(RE_ARGUMENTS, '').replace(RE_ARGUMENTS, '')
+  const plain = removeArguments(selector)
   if (/[()]|\\[\da-f]/i.test(plain)) return ['*', '*']
 
   const compounds = plain.split(/(?<!\\) /)
@@ -104,6 +108,28 @@ function createPositionTest(
   }
 }
 
+/** For `a ~ b`, css-select searches the earlier siblings again for each element. */
+function compileSelector(selector: string, options: Options<Node, Element>): IndexedRule['matches'] {
+  const parts = selector.split(' ~ ')
+  const [compound = '', ...rest] = parts.pop()!.split(' ')
+  const earlier = parts.join(' ~ ')
+  const isNested = [earlier, compound].some(part => /[()[\]]/.test(removeArguments(part)))
+  if (!earlier || isNested) return compile<Node, Element>(selector, options)
+
+  const matchesEarlier = compileSelector(earlier, options)
+  const followersByParent = new Map<ParentNode, Set<Element>>()
+  function findFollowers(parent: ParentNode): Set<Element> {
+    const siblings = [...parent.children]
+    const first = siblings.findIndex(sibling => matchesEarlier(sibling))
+    return new Set(first < 0 ? [] : siblings.slice(first + 1))
+  }
+
+  const follows = (element: Element) =>
+    followersByParent.getOrInsertComputed(element.parentNode!, findFollowers).has(element)
+  const pseudos = { ...options.pseudos, follows }
+  return compile<Node, Element>([`${compound}:follows`, ...rest].join(' '), { ...options, pseudos })
+}
+
 function indexRules(rules: StyleRule[]): RuleIndex {
   const index: RuleIndex = new Map()
   const adapter = createAdapter()
@@ -117,7 +143,7 @@ function indexRules(rules: StyleRule[]): RuleIndex {
   for (const [order, { selectors, declarations, isLayered }] of rules.entries()) {
     for (const selector of declarations.length > 0 ? selectors : []) {
       try {
-        const matches = compile<Node, Element>(selector.replace(RE_STATE, ':hover'), { adapter, pseudos })
+        const matches = compileSelector(selector.replace(RE_STATE, ':hover'), { adapter, pseudos })
         const specificity = computeSpecificity(selector) + (isLayered ? 0 : UNLAYERED_SPECIFICITY)
         const [scope, subject] = findKeys(selector)
         index.getOrInsert(scope, new Map()).getOrInsert(subject, []).push({ matches, declarations, specificity, order })

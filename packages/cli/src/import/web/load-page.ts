@@ -34,6 +34,8 @@ const META_SEARCH_BYTES = 65_536
 const ENCODINGS_BY_BOM = { efbbbf: 'utf-8', fffe: 'utf-16le', feff: 'utf-16be' }
 const RE_CHARSET = /charset\s*=\s*(?:["']\s*)?([\w:.-]+)/i
 const RE_HTML_TYPE = /^\s*(?:text\/html|application\/xhtml\+xml)/i
+const RE_XML_ENCODING = /^<\?xml[^>]*encoding=["']([\w-]+)/
+const RE_SELF_CLOSED = /<(?!br\b)([a-z][\w:-]*)(\s[^<>]*)?\/>/g
 /** The comment that browsers put in a saved page. */
 const RE_SAVED_FROM = /<!-- saved from url=\(\d+\)(\S{1,2000}) -->/
 
@@ -60,10 +62,11 @@ function findDeclaredCharset(bytes: Buffer, contentType = ''): string | undefine
     Object.entries(ENCODINGS_BY_BOM).find(([bom]) => start.startsWith(bom))?.[1] ?? RE_CHARSET.exec(contentType)?.[1]
   if (declared) return declared
 
-  const { document } = parseHTML(bytes.toString('latin1', 0, META_SEARCH_BYTES).toLowerCase())
+  const head = bytes.toString('latin1', 0, META_SEARCH_BYTES).toLowerCase()
+  const { document } = parseHTML(head)
   const meta = document.querySelector('meta[charset], meta[http-equiv="content-type"][content*="charset"]')
   // A declaration that could be read as ASCII isn't in UTF-16.
-  return RE_CHARSET.exec(meta?.outerHTML ?? '')?.[1]?.replace(/^utf-16.*/, 'utf-8')
+  return (RE_CHARSET.exec(meta?.outerHTML ?? '') ?? RE_XML_ENCODING.exec(head))?.[1]?.replace(/^utf-16.*/, 'utf-8')
 }
 
 function decodePage(bytes: Buffer, contentType: string | undefined, target: ImportTarget): string {
@@ -114,6 +117,8 @@ export async function loadPage(source: string, target: ImportTarget): Promise<Pa
   assertIsPage(bytes, contentType)
 
   const html = decodePage(bytes, contentType, target)
-  const document = parsePage(html)
+  // In HTML, `<script/>` would hold the rest of the page.
+  const isXhtml = contentType?.includes('xhtml') ?? /\.xhtml$/i.test(source)
+  const document = parsePage(isXhtml ? html.replace(RE_SELF_CLOSED, '<$1$2></$1>') : html)
   return { document, file: url ? undefined : resolve(source), baseUrl: findBaseUrl(document, html, url) }
 }

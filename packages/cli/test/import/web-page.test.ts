@@ -37,7 +37,9 @@ it('leaves out the date of a page that has none', async () => {
 })
 
 it("keeps an article and its margin notes in an element with a sidebar's class", async () => {
-  const page = writePage(`<div class="page sidebar"><nav>Next chapter</nav>${PROSE}${ASIDE}${PROSE}</div>`)
+  const page = writePage(
+    `<div class="page sidebar"><nav>Next chapter</nav>${PROSE}${ASIDE}<div>${PROSE}${PROSE}</div></div>`,
+  )
   const { markdown } = await importWebPage(page)
 
   expect(markdown).toMatch(/^Frogs lay.*Toads lay/s)

@@ -69,9 +69,10 @@ function removeFurniture(main: Element, cleaned: Element, target: ImportTarget):
   const passages = comparePassages(main, cleaned)
   const article = passages.some(isInArticle) ? passages.filter(isInArticle) : passages
   const middle = article[Math.floor(article.length / 2)]?.element ?? main
+  const textParents = new Set(article.map(({ element }) => element.localName === 'p' && element.parentElement))
 
   for (const element of main.querySelectorAll(FURNITURE)) {
-    const isMarginNote = element.localName === 'aside' && element.parentElement === middle.parentElement
+    const isMarginNote = element.localName === 'aside' && textParents.has(element.parentElement)
     if (element.contains(middle) || isMarginNote) continue
 
     if (element.textContent.trim()) target.reportOmission('menus, buttons, banners, sidebars and comments')

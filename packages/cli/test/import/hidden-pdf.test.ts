@@ -133,6 +133,14 @@ describe('images', () => {
   const PICTURE = writeImage(40, 200, 200, 100)
   const RED_HALF = [139, 195, 245, 305]
   const BLUE_HALF = `q 40 200 98 100 re W n ${PICTURE} Q`
+  const SCRIBBLE = Array.from({ length: 55 }, (_, row) => `2 w 130 ${196 + 2 * row} m 250 ${196 + 2 * row} l S`).join(
+    ' ',
+  )
+  const REVIEW_MARKS = [
+    ["reviewer's outline", 'Square', '1 0 0 RG 2 w 50 210 60 60 re S'],
+    ['handwriting', 'Ink', '1 0 0 RG 50 210 m 70 280 l 90 210 l S'],
+    ['stamp', 'Stamp', writeBox(50, 210, 30, 30, '1 0 0')],
+  ] as const
 
   it.each<[string, string[], Partial<SamplePage>?]>([
     ['cropped pixels', [BLUE_HALF]],
@@ -143,6 +151,16 @@ describe('images', () => {
       [PICTURE],
       { annotations: [{ entries: { Subtype: 'Square', IC: [0, 0, 0] }, rect: RED_HALF }] },
     ],
+    [
+      'pixels under a scribble',
+      [PICTURE],
+      { annotations: [{ entries: { Subtype: 'Ink' }, rect: RED_HALF, appearance: SCRIBBLE }] },
+    ],
+    ...REVIEW_MARKS.map(([name, Subtype, appearance]): [string, string[], Partial<SamplePage>] => [
+      name,
+      [BLUE_HALF],
+      { annotations: [{ entries: { Subtype }, rect: [40, 200, 140, 300], appearance }] },
+    ]),
     ['tiny text', [BLUE_HALF, writeText('ZQ', 60, 250, { size: 1, style: '1 0 0 rg' })]],
     [
       'faint text',
@@ -184,5 +202,13 @@ describe("a scan's recognized text", () => {
     expect(markdown).toContain('ZQ was recognized')
     expect(target.omissions).toContainEqual(expect.stringMatching(/^2: .*hidden/))
     expect(publish(markdown)).not.toContain('ZQ')
+  })
+
+  it('keeps the letters between two strips, and loses those under a black box', async () => {
+    const strips = [writeImage(0, 0, 400, 303.5), writeImage(0, 303.5, 400, 196.5)]
+    const text = writeText('before ZQZQ after', 40, 300, { font: 'Mono', style: '3 Tr' })
+    const bytes = await createPdf([{ content: [...strips, text, writeBox(80, 296, 28, 14)] }])
+
+    expect(await readPdf(bytes, createRecordingTarget())).toMatch(/before\s+after/)
   })
 })

@@ -6,6 +6,7 @@ import { imageSize } from 'image-size'
 import { PDFHexString, PDFName, PDFString } from 'pdf-lib'
 import { describe, expect, it } from 'vitest'
 import { UserError } from '#base/errors'
+import { markUnnamedGlyphs } from '../../src/import/pdf/pages/mark-unnamed-glyphs.ts'
 import { readPages, withImportedPdf } from '../../src/import/pdf/pages/read-pages.ts'
 import { createPdf, createSamplePdf, PROSE, writeBox, writeImage, writeText } from './create-sample-pdf.ts'
 import { createRecordingTarget } from './record-import.ts'
@@ -139,6 +140,24 @@ describe('figures', () => {
 
     expect(runs).toHaveLength(2)
     expect(figures).toMatchObject([{ kind: 'equation', runIndex: 1 }])
+  })
+})
+
+describe("Office's equations", () => {
+  function mark(name: string, codes: Record<string, number>): string {
+    const font = { name, isBold: false, isItalic: false, isMonospace: false }
+    const glyphs = Object.entries(codes).map(([text, code]) => ({ text, code, font }))
+    markUnnamedGlyphs(glyphs)
+    return glyphs.map(glyph => glyph.text).join('')
+  }
+
+  it("don't pass a glyph's number off as its text", () => {
+    expect(mark('CambriaMath', { '𝑥': 33, 'S': 83, '=': 35 })).toBe('𝑥\uFFFD=')
+  })
+
+  it('keep the text of a standard encoding, and of other fonts', () => {
+    expect(mark('CambriaMath', { 'x': 120, '–': 150 })).toBe('x–')
+    expect(mark('CMMI10', { 'x': 120, '.': 58 })).toBe('x.')
   })
 })
 

@@ -5,7 +5,7 @@ import { dirname } from 'node:path'
 
 type RenderOptions = Parameters<Pdfjs.PDFPageProxy['render']>[0]
 
-export interface DrawOptions extends Pick<RenderOptions, 'annotationMode' | 'operationsFilter'> {
+export interface DrawOptions extends Pick<RenderOptions, 'annotationMode' | 'background' | 'operationsFilter'> {
   /** Pixels per point. */
   scale: number
   /** In degrees, in place of the page's own. */

@@ -9,7 +9,7 @@ const RE_RELATION = /[\uFFFD=<>≤≥≈≠≡∝∈⊂⊆→←⇒⇔∑∏∫]
 const RE_WORD = /[\p{Script=Latin}\p{Script=Cyrillic}]{4,}/gu
 const RE_BULLET = /^[•◦▪■▶►‣–\uE000-\uF8FF]/
 
-const isMath = (run: InkedRun): boolean => RE_MATH_FONT.test(run.font.name)
+export const isMath = (run: InkedRun): boolean => RE_MATH_FONT.test(run.font.name)
 
 function isWordy({ runs, text }: Phrase): boolean {
   const words = runs.filter(run => !isMath(run)).flatMap(run => run.text.match(RE_WORD) ?? [])

@@ -1,12 +1,15 @@
 import type { ImportTarget } from '#formats/documents'
 import type { ScannedPage } from '../pages/scan-page.ts'
-import type { TextBlock } from './group-text.ts'
+import type { Phrase, TextBlock } from './group-text.ts'
 import type { DocumentStyle } from './measure-document.ts'
 import type { FigureRegion, PageParts } from './page-parts.ts'
 import { getArea, getHeight, getWidth, isMostlyIn, pad, unite } from '../pages/boxes.ts'
+import { isSlide } from '../text/build-slides.ts'
+import { isSameSize } from '../text/typography.ts'
 import { addCaptioned, attachLeftoverCaption } from './add-captioned.ts'
 import { addUncaptioned } from './add-uncaptioned.ts'
 import { findEquations } from './find-equations.ts'
+import { findSlideBody, hasComplexFormulas } from './formula-slides.ts'
 import { groupText } from './group-text.ts'
 import { getPhrases, isPicture } from './page-parts.ts'
 
@@ -49,7 +52,8 @@ export function findFigures(page: ScannedPage, style: DocumentStyle, target: Imp
   const { width, height } = page
   const blocks = groupText(page.runs.filter(run => !run.isUncertain))
   const content = page.graphics.filter(graphic => !style.isDecoration(graphic, page))
-  const graphics = new Set(content.filter(graphic => getArea(graphic) < 0.85 * width * height))
+  const drawn = content.filter(graphic => getArea(graphic) < 0.85 * width * height)
+  const graphics = new Set(drawn)
 
   // A scan, or a slide that is one photo. Its text stays text.
   const isOnePicture =
@@ -60,6 +64,7 @@ export function findFigures(page: ScannedPage, style: DocumentStyle, target: Imp
   const prose = findProse(blocks, page, style)
   const parts: PageParts = { graphics, labels: new Set(blocks).difference(prose), prose, regions: [], em }
   const { regions } = parts
+  const number = page.view.page.pageNumber
 
   for (const block of blocks) if (block.captionOf) addCaptioned(block, parts)
   addUncaptioned(parts)
@@ -72,11 +77,30 @@ export function findFigures(page: ScannedPage, style: DocumentStyle, target: Imp
     regions.push({ ...unite([box, ...strokes]), kind: 'equation', labels, caption: [] })
   }
 
+  if (isSlide(page, style.bodySize) && hasComplexFormulas(page, drawn, regions)) {
+    target.reportOmission('the text of slides with many formulas, now images', number)
+    return [findSlideBody(page, blocks, drawn, style)]
+  }
+
+  // A cell may have been taken for the first line of the paragraph below its table.
+  for (const table of regions.filter(region => region.kind === 'table')) {
+    const isCell = (phrase: Phrase): boolean => table.labels.some(cell => isSameSize(cell.size, phrase.size))
+    table.labels.push(...getPhrases(remaining).filter(phrase => isMostlyIn(phrase, table) && isCell(phrase)))
+  }
+
+  // A cover's logo would get a slide of its own.
+  const isLogo = (region: FigureRegion): boolean =>
+    number === 1 &&
+    isSlide(page, style.bodySize) &&
+    region.labels.length === 0 &&
+    getArea(region) < 0.04 * width * height
+  const figures = regions.filter(region => !isLogo(region))
+
   const pictures = page.graphics.filter(
     graphic => isPicture(graphic) && Math.min(getWidth(graphic), getHeight(graphic)) > em,
   )
-  if (pictures.some(picture => !regions.some(region => isMostlyIn(picture, region))))
-    target.reportOmission('logos, backgrounds and small drawings', page.view.page.pageNumber)
+  if (pictures.some(picture => !figures.some(region => isMostlyIn(picture, region))))
+    target.reportOmission('logos, backgrounds and small drawings', number)
 
-  return regions
+  return figures
 }

@@ -4,8 +4,7 @@ import type { Phrase, TextBlock } from './group-text.ts'
 import { getGap, isMostlyIn, unite } from '../pages/boxes.ts'
 import { getShare, toRows } from './group-text.ts'
 
-export interface FigureRegion extends Box {
-  kind: PageFigure['kind']
+export interface FigureRegion extends Box, Pick<PageFigure, 'kind' | 'bodySize'> {
   /** The text that the image replaces. */
   labels: Phrase[]
   caption: Phrase[]

@@ -2,9 +2,11 @@ import type { ImportTarget } from '#formats/documents'
 import type { InkedRun } from '../pages/join-glyphs.ts'
 import type { ScannedPage } from '../pages/scan-page.ts'
 import type { Box, PageFigure, PdfPage, TextRun } from '../pages/types.ts'
+import type { Phrase } from './group-text.ts'
 import type { FigureRegion } from './page-parts.ts'
 import { getArea, getHeight, getWidth, intersect, isMostlyIn, pad, sharesColumn } from '../pages/boxes.ts'
 import { drawGlyphs } from '../pages/draw-glyphs.ts'
+import { isMath } from './find-equations.ts'
 import { toRows } from './group-text.ts'
 import { addBullets, hasInlineDrawing } from './inline-graphics.ts'
 
@@ -49,6 +51,26 @@ function findRunIndex(region: Box, runs: TextRun[]): number {
   return index
 }
 
+/** Marks exponents, since 10⁴ would otherwise read 104. */
+function formatCell({ runs }: Phrase): string {
+  const parts = runs.map((run, index) => {
+    const before = runs[index - 1]
+    const isRaised = before && run.size < 0.9 * before.size && run.baseline < before.baseline - 0.15 * before.size
+    return isRaised ? `^${run.text}` : run.text
+  })
+  return parts.join('').trim()
+}
+
+function listRows({ kind, labels, caption }: FigureRegion): string[][] {
+  if (kind === 'table') return toRows(labels).map(row => row.map(formatCell))
+  if (kind === 'equation' || caption.length > 0) return []
+
+  // Formulas would be wrong as text, and the numbers of an axis say nothing.
+  const worded = labels.filter(({ runs }) => runs.some(run => !isMath(run) && /\p{L}{2}/u.test(run.text)))
+  const texts = worded.map(({ runs }) => runs.map(run => (isMath(run) ? '… ' : run.text)).join(''))
+  return texts.map(text => [text.replaceAll(/(?:… )+/g, '… ').trim()])
+}
+
 /** Saves each region as an image, and takes its text out of the page. */
 export async function saveFigures(page: ScannedPage, regions: FigureRegion[], target: ImportTarget): Promise<PdfPage> {
   const taken = new Set(
@@ -61,12 +83,13 @@ export async function saveFigures(page: ScannedPage, regions: FigureRegion[], ta
   if (hasInlineDrawing(runs, leftOver)) target.reportOmission('formulas or icons that are drawn within a line', number)
 
   const figures: PageFigure[] = []
-  for (const { labels, caption, ...region } of regions) {
+  for (const source of regions) {
+    const { labels: _, caption, ...region } = source
     figures.push({
       ...region,
       url: await saveCrop(page, region, prose, target),
       caption: toRows(caption).map(row => row.flatMap(phrase => phrase.runs)),
-      rows: region.kind === 'table' ? toRows(labels).map(row => row.map(phrase => phrase.text)) : [],
+      rows: listRows(source),
       runIndex: findRunIndex(region, runs),
     })
   }

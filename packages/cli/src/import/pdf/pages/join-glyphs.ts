@@ -128,6 +128,7 @@ export function joinGlyphs(glyphs: Glyph[], spaces: Set<number>, uncertain: Set<
       font,
       url,
       isRotated,
+      isColored: members.every(glyph => glyph.isColored),
       isUncertain: uncertain.has(last),
       ink,
       glyphIndexes: members.map(glyph => glyph.index),

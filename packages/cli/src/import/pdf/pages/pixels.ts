@@ -35,3 +35,15 @@ export function toPixelBox({ left, top, right, bottom }: Box, scale: number): Bo
     bottom: Math.ceil(bottom * scale),
   }
 }
+
+const MAX_BLACK_LEVEL = 60
+
+/** Whether all of a box is black, as under a redaction. */
+export function isBlack({ colors, width, scale }: Pixels, box: Box): boolean {
+  const { left, top, right, bottom } = toPixelBox(box, scale)
+  for (let y = top; y < bottom; y++) {
+    const row = colors.subarray(y * width + left, y * width + right)
+    if (row.some(color => getContrast(color, 0) > MAX_BLACK_LEVEL)) return false
+  }
+  return true
+}

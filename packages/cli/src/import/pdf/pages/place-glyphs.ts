@@ -28,6 +28,8 @@ export interface TextState {
   horizontalScale: number
   rise: number
   renderingMode: number
+  /** The fill isn't black, white or grey. */
+  isColored: boolean
   /** How far the pen has moved since the start of the line. */
   advance: number
 }
@@ -36,6 +38,8 @@ export interface Glyph {
   /** Its position among all glyphs of the page. */
   index: number
   text: string
+  /** Its number in the font. */
+  code: number
   x: number
   y: number
   /** The direction of writing in degrees, clockwise. */
@@ -47,6 +51,7 @@ export interface Glyph {
   ink: Box
   /** Its rendering mode paints nothing, as in a scan's recognized text. */
   isUnpainted: boolean
+  isColored: boolean
   /** The annotation whose appearance it belongs to. */
   annotationId?: string
 }
@@ -59,7 +64,7 @@ const RE_SUBSET_PREFIX = /^[A-Z]{6}\+/
 const RE_BOLD = /bold|black|heavy|demi|-medi(?:ital)?$|^(?:cm|sf|ec)\w{0,2}bx|^cmb\d/i
 const RE_ITALIC = /ital|oblique|slant|-\w*it$|^(?:cm|sf|ec)(?:bx)?(?:ti|sl|mi)/i
 const RE_MONOSPACE =
-  /mono(?!type)|courier|consol|menlo|monaco|typewriter|code(?!c)|nimbusmon|^(?:cm|sf|ec|tx)\w{0,2}tt/i
+  /mono(?!type)|courier|consol|menlo|monaco|typewriter|(?<!uni)code(?!c)|nimbusmon|^(?:cm|sf|ec|tx)\w{0,2}tt/i
 /** pdf.js calls a subset monospaced if its few glyphs have one width. */
 const RE_SYMBOL_FONT = /math|symbol|dings|^(?:cm|lm|ms[ab]m|eu|tx|px)/i
 
@@ -140,6 +145,7 @@ export function placeGlyphs(
     return {
       // Some fonts call every symbol a space.
       text: hasInk && !glyph.unicode.trim() ? '\uFFFD' : glyph.unicode,
+      code: glyph.originalCharCode,
       x,
       y,
       angle,
@@ -148,6 +154,7 @@ export function placeGlyphs(
       font: styles.getOrInsertComputed(font, describeFont),
       ink: transformRect(outline, [...glyphToPage, x, y]),
       isUnpainted: state.renderingMode === INVISIBLE_MODE,
+      isColored: state.isColored,
     }
   })
 }

@@ -3,15 +3,18 @@ import type { ImportTarget } from '#formats/documents'
 import type { PageView } from './draw-glyphs.ts'
 import type { EdgeMap, Graphic } from './find-graphics.ts'
 import type { InkedRun } from './join-glyphs.ts'
+import type { Pixels } from './pixels.ts'
 import type { Glyph } from './place-glyphs.ts'
 import type { Box } from './types.ts'
 import { UserError } from '#base/errors'
-import { getArea, isMostlyIn, transformRect } from './boxes.ts'
-import { drawGlyphs, FULL_BLOCK } from './draw-glyphs.ts'
+import { getArea, intersect, pad, transformRect } from './boxes.ts'
+import { CONTENT_LAYER, drawGlyphs, FULL_BLOCK } from './draw-glyphs.ts'
+import { findCovers } from './find-covers.ts'
 import { countEdges, findEdges, findShapes } from './find-graphics.ts'
 import { findVisibleGlyphs } from './find-visible-glyphs.ts'
 import { joinGlyphs } from './join-glyphs.ts'
-import { readPixels } from './pixels.ts'
+import { markUnnamedGlyphs } from './mark-unnamed-glyphs.ts'
+import { isBlack, readPixels } from './pixels.ts'
 import { traceOperators } from './trace-operators.ts'
 
 /** What a page shows, before its figures are told from its text. */
@@ -40,6 +43,12 @@ const USUAL_PIXELS = 1_500_000
 const MAX_PIXELS = 12_000_000
 const RE_WEB_URL = /^(?:https?|mailto):/i
 
+const listIds = (annotations: Annotation[]): Set<string> => new Set(annotations.map(({ id }) => id))
+
+function isOnAny(box: Box, areas: Box[]): boolean {
+  return areas.reduce((sum, area) => sum + getArea(intersect(box, area)), 0) > getArea(box) / 2
+}
+
 function chooseScale(width: number, height: number, number: number): number {
   if (!(Math.min(width, height) >= MIN_SIDE && Math.max(width, height) <= MAX_SIDE)) {
     const size = `${Math.round(width)} × ${Math.round(height)} pt`
@@ -59,14 +68,16 @@ function getTextRotation(glyphs: Glyph[]): number {
 }
 
 /** A scan's recognized text is unpainted, or lies under the picture of the page. Only a reader can compare the two. */
-function findRecognizedGlyphs(unseen: Glyph[], bitmaps: Box[], edges: EdgeMap, pageArea: number): Set<Glyph> {
+function findRecognizedGlyphs(unseen: Glyph[], bitmaps: Box[], edges: EdgeMap, background: Pixels): Set<Glyph> {
+  const pageArea = background.colors.length / background.scale ** 2
   const isScan = bitmaps.reduce((sum, bitmap) => sum + getArea(bitmap), 0) > 0.7 * pageArea
 
   function isRecognized(glyph: Glyph): boolean {
     if (!isScan && !glyph.isUnpainted) return false
 
+    // A scan may be stored in strips, and its recognized text may be a line away from the printed one.
     const box = getEmBox(glyph)
-    return bitmaps.some(bitmap => isMostlyIn(box, bitmap)) && countEdges(edges, box) > 0
+    return isOnAny(box, bitmaps) && countEdges(edges, pad(box, 1.5 * glyph.size)) > 0 && !isBlack(background, box)
   }
   return new Set(unseen.filter(isRecognized))
 }
@@ -84,31 +95,36 @@ export async function scanPage(page: PDFPageProxy, target: ImportTarget, turn?: 
 
   const annotations: Annotation[] = await page.getAnnotations()
   const locate = ({ rect }: Annotation): Box => transformRect(rect, viewport.transform)
-  const view = { page, rotation, redactions: annotations.filter(({ subtype }) => subtype === 'Redact').map(locate) }
+  const redactions = annotations.filter(({ subtype }) => subtype === 'Redact').map(locate)
+  const comments = annotations.filter(({ subtype }) => subtype !== 'Link' && subtype !== 'Widget')
+
+  // Of all annotations, only a form's fields are part of the document.
+  const fields = annotations.filter(({ subtype }) => subtype === 'Widget')
+  const view: PageView = { page, rotation, layers: listIds(fields).add(CONTENT_LAYER), covers: [] }
+  if (comments.length > 0)
+    view.covers = [...redactions, ...(await findCovers(view, listIds(comments), Math.min(scale, 1)))]
 
   const { canvas, operators } = await drawGlyphs(view, { scale }, () => false)
   const { glyphs, bitmaps } = await traceOperators(operators, page, viewport)
   const textRotation = getTextRotation(glyphs)
   if (turn === undefined && textRotation !== 0) return scanPage(page, target, textRotation)
 
-  // Of all annotations, only a form's fields are part of the document.
-  const fieldIds = new Set(annotations.filter(({ subtype }) => subtype === 'Widget').map(({ id }) => id))
+  markUnnamedGlyphs(glyphs)
   const printed = glyphs.filter(
-    ({ text, annotationId }) => text.trim() && text !== FULL_BLOCK && (!annotationId || fieldIds.has(annotationId)),
+    ({ text, annotationId = CONTENT_LAYER }) => text.trim() && text !== FULL_BLOCK && view.layers.has(annotationId),
   )
 
   const background = readPixels(canvas, scale)
   const edges = findEdges(background)
   const { legible, painted } = await findVisibleGlyphs(view, printed, background)
   const unseen = printed.filter(glyph => !legible.has(glyph))
-  const unredacted = unseen.filter(glyph => !view.redactions.some(area => isMostlyIn(getEmBox(glyph), area)))
-  const uncertain = findRecognizedGlyphs(unredacted, bitmaps, edges, width * height)
+  const unredacted = unseen.filter(glyph => !isOnAny(getEmBox(glyph), view.covers))
+  const uncertain = findRecognizedGlyphs(unredacted, bitmaps, edges, background)
 
   // TeX's drawing packages leave invisible full stops behind.
   if (unseen.some(glyph => !uncertain.has(glyph) && getArea(glyph.ink) > 0 && glyph.text !== '.'))
     target.reportOmission("text that the page doesn't show", page.pageNumber)
-  if (annotations.some(({ subtype }) => subtype !== 'Link' && subtype !== 'Widget'))
-    target.reportOmission('comments and other annotations', page.pageNumber)
+  if (comments.length > 0) target.reportOmission('comments and other annotations', page.pageNumber)
 
   const links = annotations
     .filter(({ url = '' }) => RE_WEB_URL.test(url))

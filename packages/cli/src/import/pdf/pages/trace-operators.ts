@@ -15,11 +15,18 @@ interface GraphicsState extends TextState {
 
 const IDENTITY = [1, 0, 0, 1, 0, 0]
 const UNIT_SQUARE = [0, 0, 1, 1]
+const MIN_SATURATION = 50
+
+/** @param color such as `#1f4e79` */
+function isSaturated(color: string): boolean {
+  const channels = Uint8Array.fromHex(color.slice(1))
+  return Math.max(...channels) - Math.min(...channels) >= MIN_SATURATION
+}
 
 function createState({ transform, width, height }: PageViewport): GraphicsState {
   const clip = { left: 0, top: 0, right: width, bottom: height }
   const text = { fontSize: 0, charSpacing: 0, wordSpacing: 0, horizontalScale: 1, rise: 0, renderingMode: 0 }
-  return { ...text, matrix: transform, lineMatrix: IDENTITY, advance: 0, leading: 0, clip }
+  return { ...text, isColored: false, matrix: transform, lineMatrix: IDENTITY, advance: 0, leading: 0, clip }
 }
 
 /**
@@ -81,6 +88,7 @@ export async function traceOperators(
     [OPS.paintInlineImageXObject]: addBitmap,
     [OPS.paintImageMaskXObject]: addBitmap,
 
+    [OPS.setFillRGBColor]: (color: string) => set({ isColored: isSaturated(color) }),
     [OPS.setFont]: setFont,
     [OPS.setGState](entries: [string, [string, number]][]) {
       for (const [key, value] of entries) if (key === 'Font') setFont(...value)

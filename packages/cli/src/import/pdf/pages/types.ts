@@ -26,18 +26,23 @@ export interface TextRun extends Box {
   url?: string
   /** It isn't upright, like a stamp in the margin or the label of an axis. */
   isRotated: boolean
+  /** None of it is black, white or grey. */
+  isColored?: boolean
   /** The page may not show it, like a scan's recognized text, so it belongs in a hidden range. */
   isUncertain: boolean
 }
 
 /** A part of a page that was saved as an image. Its labels and caption aren't among the page's runs. */
 export interface PageFigure extends Box {
-  kind: 'figure' | 'table' | 'equation'
+  /** `slide` is all that is below a slide's title. */
+  kind: 'figure' | 'table' | 'equation' | 'slide'
   url: string
   /** The caption as printed, line by line, with its "Figure 1:". Empty if there is none. */
   caption: TextRun[][]
-  /** The text of a table's cells, row by row. */
+  /** The text of a table's cells, row by row, or the labels of a picture without a caption. */
   rows: string[][]
+  /** The size of a slide's text, which the lines that remain may no longer show. */
+  bodySize?: number
   /** It comes before the run with this index, which may be the number of runs. */
   runIndex: number
 }

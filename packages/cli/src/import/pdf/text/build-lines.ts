@@ -43,6 +43,8 @@ export function createLine(runs: TextRun[], page: number): Line {
   const words = lineRuns.filter(run => !run.script && RE_WORD.test(run.text))
   const text = lineRuns.map(run => run.text).join('')
 
+  const isColored = words.every(run => run.isColored && !run.url) && !text.includes('://')
+
   return {
     type: 'line',
     runs: lineRuns,
@@ -52,12 +54,24 @@ export function createLine(runs: TextRun[], page: number): Line {
     right: runs.at(-1)!.right,
     baseline,
     size,
-    isBold: words.length > 0 && words.every(run => run.font.isBold),
+    isBold: words.length > 0 && (words.every(run => run.font.isBold) || isColored),
     isCode: runs[0]!.font.isMonospace && words.every(run => run.font.isMonospace) && !RE_URL.test(text),
     isUncertain: runs[0]!.isUncertain,
     // The gap after the first run may follow a list marker or a heading's number.
     hasGap: runs.some((run, index) => getGapAfter(index) > WIDE_GAP * (index === 0 && run.text.length < 8 ? 2 : 1)),
   }
+}
+
+/** Browsers and word processors may draw a box or a footer first. In one column, its position says where it belongs. */
+function sortSingleColumn(items: TextPage['items']): TextPage['items'] {
+  const getTop = (item: Line | Figure): number => (item.type === 'line' ? item.baseline - 0.7 * item.size : item.top)
+  const sorted = items.toSorted((a, b) => getTop(a) - getTop(b))
+  const lines = sorted.filter(item => item.type === 'line')
+  const [widest] = lines.toSorted((a, b) => b.right - b.left - (a.right - a.left))
+  const isInColumn = (line: Line, index: number): boolean =>
+    line.left < widest!.right && line.right > widest!.left && getTop(line) > (lines[index - 1]?.baseline ?? -Infinity)
+
+  return lines.every(isInColumn) ? sorted : items
 }
 
 /** Uncertain lines come last, so that they share neither a line nor a paragraph with visible text. */
@@ -78,7 +92,11 @@ export function buildLines({ number, width, height, runs, figures }: PdfPage): T
     else groups.push([run])
   }
 
-  const items = [...visible, ...uncertain].map(item => (Array.isArray(item) ? createLine(item, number) : item))
+  const shown = visible.map(item => (Array.isArray(item) ? createLine(item, number) : item))
+  const items = [
+    ...(height > width ? sortSingleColumn(shown) : shown),
+    ...uncertain.map(line => createLine(line, number)),
+  ]
   return { number, width, height, items }
 }
 

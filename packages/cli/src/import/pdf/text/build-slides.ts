@@ -11,13 +11,16 @@ import { getBlockText, isText } from './text-blocks.ts'
 /** A landscape handout has room for more lines. */
 const MAX_LINES_PER_SLIDE = 45
 /** The share of the page's height in which a title starts. */
-const TITLE_AREA = 0.25
+export const TITLE_AREA = 0.25
 const MAX_DIVIDER_BLOCKS = 3
 const MAX_COVER_LINES = 3
 
+export function isSlide({ width, height }: Pick<TextPage, 'width' | 'height'>, bodySize: number): boolean {
+  return width > height * 1.2 && height < bodySize * MAX_LINES_PER_SLIDE
+}
+
 export function isPresentation(pages: TextPage[], bodySize: number): boolean {
-  const slides = pages.filter(({ width, height }) => width > height * 1.2 && height < bodySize * MAX_LINES_PER_SLIDE)
-  return slides.length > pages.length * 0.8
+  return pages.filter(page => isSlide(page, bodySize)).length > pages.length * 0.8
 }
 
 /** Text that is faded until its step is uncertain, but visible text must not be replaced by that. */
@@ -63,7 +66,10 @@ function findTitle(blocks: Block[], page: TextPage, isFirst: boolean, bodySize: 
 /** A slide's content stream has the order in which its shapes were stacked, so figures are placed by position. */
 function placeFigures(page: TextPage): TextPage['items'] {
   const lines = getLines(page)
-  const figures = page.items.filter(item => item.type === 'figure').toSorted((a, b) => a.top - b.top)
+  const isSideBySide = (a: Figure, b: Figure): boolean => a.top < b.bottom && b.top < a.bottom
+  const figures = page.items
+    .filter(item => item.type === 'figure')
+    .toSorted((a, b) => (isSideBySide(a, b) ? a.left - b.left : a.top - b.top))
   // One that is beside a list comes last, so that it doesn't split the list.
   const figuresAbove = Map.groupBy(figures, ({ top, bottom }) => {
     const isBeside = lines.some(

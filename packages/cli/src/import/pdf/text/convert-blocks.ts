@@ -18,7 +18,7 @@ interface OpenList {
 
 const RE_NUMBER = /^(0|[1-9]\d*)[.)]$/
 
-/** A table's cells become its alt text, so that a screen reader or an outline can use them. */
+/** Cells and labels become the alt text, so that a screen reader or an outline can use them. */
 function convertFigure({ url, caption, rows }: Figure, dehyphenate: Dehyphenator): Paragraph[] {
   const lines = caption.filter(runs => runs.length > 0).map(runs => createLine(runs, 0))
   const children = convertInline(lines, dehyphenate, { isHeading: true })

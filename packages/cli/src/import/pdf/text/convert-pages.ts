@@ -41,14 +41,18 @@ function reportPages(pages: PdfPage[], target: ImportTarget): void {
 
 /**
  * A monospace font doesn't mean code in a typewritten document. Uncertain text is never code either, because code
- * can't be escaped and could end its hidden range.
+ * can't be escaped and could end its hidden range. Colour marks nothing if much of the text has it.
  */
 function markProseFonts(pages: PdfPage[]): PdfPage[] {
   const runs = pages.flatMap(page => page.runs)
   const getShare = (applies: (run: TextRun) => boolean) => runs.filter(applies).length / runs.length
   const isTypewritten = getShare(run => run.font.isMonospace) > 0.9 && getShare(run => /[={}]/.test(run.text)) < 0.1
-  const markRun = (run: TextRun) =>
-    isTypewritten || run.isUncertain ? { ...run, font: { ...run.font, isMonospace: false } } : run
+  const isColorRare = getShare(run => Boolean(run.isColored)) < 0.4
+  const markRun = (run: TextRun): TextRun => ({
+    ...run,
+    font: isTypewritten || run.isUncertain ? { ...run.font, isMonospace: false } : run.font,
+    isColored: run.isColored && isColorRare,
+  })
 
   return pages.map(page => ({ ...page, runs: page.runs.map(markRun) }))
 }
@@ -79,7 +83,8 @@ export function convertPages(pdfPages: PdfPage[], { bookmarks, isHyphenated }: P
   reportPages(pdfPages, target)
 
   const wholePages = markProseFonts(pdfPages).map(buildLines)
-  const typography = measureTypography(wholePages.flatMap(getLines))
+  const croppedSlide = pdfPages.flatMap(page => page.figures).find(figure => figure.kind === 'slide')
+  const typography = measureTypography(wholePages.flatMap(getLines), croppedSlide?.bodySize)
   const { bodySize } = typography
   const isSlides = isPresentation(wholePages, bodySize)
 

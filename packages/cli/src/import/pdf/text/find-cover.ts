@@ -44,12 +44,15 @@ export function findCover(blocks: Block[], headings: TextBlock[]): Cover {
   )
   if (!title) return { blocks: [] }
 
+  // A section's heading may follow a short introduction.
+  const laterStyles = new Set(headings.filter(block => !inOpening.has(block)).map(getStyle))
+  if (laterStyles.has(getStyle(title)) && title !== opening[0]) return { blocks: [] }
+
   const next = firstPage[opening.length] ?? texts[opening.length]
   const isTitlePage = opening.length === firstPage.length && opening.length <= MAX_TITLE_PAGE_BLOCKS
   if (next && (isTitlePage || RE_FIRST_SECTION.test(getBlockText(next)))) return { title, blocks: opening }
 
   // Without a clear end, whatever is set like a later heading is a section.
-  const laterStyles = new Set(headings.filter(block => !inOpening.has(block)).map(getStyle))
   if (laterStyles.has(getStyle(title))) return { blocks: [] }
 
   const start = opening.indexOf(title)

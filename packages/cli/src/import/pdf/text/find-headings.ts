@@ -32,14 +32,18 @@ export function canBeHeading(block: TextBlock): boolean {
   return !isBullet && text.length <= MAX_HEADING_LENGTH && /\p{L}{2}|\p{Lo}/u.test(text) && !RE_CAPTION.test(text)
 }
 
+const getItemNumber = (block: Block | undefined): number =>
+  isText(block) ? Number.parseInt(block.marker?.label ?? '') : Number.NaN
+
 /** Whether a line in the size of the body is set like a heading. */
-function isEmphasized(block: TextBlock, next: Block | undefined): boolean {
+function isEmphasized(block: TextBlock, previous: Block | undefined, next: Block | undefined): boolean {
   const text = getBlockText(block)
   const isNumbered = RE_NUMBER.test(text)
   const isSentence = /[,;:]$/.test(text) || (/[.!]$/.test(text) && text.split(' ').length > 6)
   if (!next || isSentence || text.length > MAX_BOLD_HEADING_LENGTH || /^\p{Ll}/u.test(text)) return false
-  // A bold item of a list has a sibling below it.
+  // A bold item of a list has a sibling below it, and an answer is between two numbered questions.
   if (block.marker && isText(next) && next.marker?.style === block.marker.style) return false
+  if (!block.marker && getItemNumber(next) === getItemNumber(previous) + 1) return false
   if (block.lines.every(line => line.isBold && !line.hasGap)) return true
 
   const isItalic = block.lines[0].runs.at(-1)!.font.isItalic
@@ -86,7 +90,8 @@ function listHeadings(blocks: Block[], bodySize: number, bookmarks: Bookmark[]):
     const size = roundSize(last.size)
     const bookmarkDepth = [text, last.text].map(title => depths.get(getBookmarkKey(title, last.page))).find(Boolean)
     const isLarge = size >= bodySize * MIN_HEADING_SCALE && !last.hasGap && !/[,;]$/.test(text)
-    if (!bookmarkDepth && !isLarge && !(size >= bodySize * 0.95 && isEmphasized(block, blocks[index + 1]))) return []
+    const isSetOff = size >= bodySize * 0.95 && isEmphasized(block, blocks[index - 1], blocks[index + 1])
+    if (!bookmarkDepth && !isLarge && !isSetOff) return []
 
     const numberParts = RE_NUMBER.exec(text)?.[1]!.split('.').filter(Boolean).length ?? 0
     return [{ block, size, numberParts, bookmarkDepth }]

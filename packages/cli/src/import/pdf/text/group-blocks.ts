@@ -146,6 +146,8 @@ export function groupBlocks(items: (Line | Figure)[], typography: Typography): B
       if (marker && startsItem(marker, line, block, context)) return false
       if (block === previous && isSplitWord(last, line, context)) return true
       if (line.isCode && (endsSentence(last) || !isFull(last, line, context))) return false
+      // Text recognition only guesses at sizes.
+      if (line.isUncertain && isMidSentence(last, line, context)) return true
       if (!sharesSize(last, line)) return false
 
       return block === previous && isBelow(line, last)

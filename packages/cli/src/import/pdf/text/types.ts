@@ -17,6 +17,7 @@ export interface Line {
   /** That of most of its characters, like `size`. */
   baseline: number
   size: number
+  /** All its words are bold, or stand out by their colour. */
   isBold: boolean
   isCode: boolean
   isUncertain: boolean

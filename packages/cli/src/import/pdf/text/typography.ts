@@ -17,9 +17,9 @@ export const roundSize = (size: number): number => Math.round(size * 2) / 2
 
 export const isSameSize = (a: number, b: number): boolean => Math.abs(a - b) <= Math.max(a, b) * 0.06
 
-export function measureTypography(lines: Line[]): Typography {
+export function measureTypography(lines: Line[], knownBodySize?: number): Typography {
   const prose = lines.filter(line => !line.isCode)
-  const bodySize = findCommonest(prose.map(line => [roundSize(line.size), line.text.length])) ?? 10
+  const bodySize = knownBodySize ?? findCommonest(prose.map(line => [roundSize(line.size), line.text.length])) ?? 10
 
   // Only a sentence that goes on shows for certain that a line was wrapped.
   const wraps = prose.slice(1).flatMap((line, index) => {

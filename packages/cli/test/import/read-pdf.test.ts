@@ -1,4 +1,5 @@
-import { expect, it } from 'vitest'
+import { registerHooks } from 'node:module'
+import { expect, it, onTestFinished } from 'vitest'
 import { readPdf } from '../../src/import/pdf/read-pdf.ts'
 import { createPdf, PROSE, writeImage, writeText } from './create-sample-pdf.ts'
 import { createRecordingTarget } from './record-import.ts'
@@ -22,6 +23,16 @@ it("doesn't let a result without headings be read as pasted PDF text", async () 
   const bytes = await createPdf([{ content: [writeText(PROSE, 40, 400)] }])
 
   expect(await readPdf(bytes, createRecordingTarget())).toContain('dialect: "gfm"')
+})
+
+it('names the optional dependency that is missing', async () => {
+  const bytes = await createPdf([SCAN])
+  const hooks = registerHooks({
+    resolve: (specifier, context, next) => next(specifier.replace('@napi-rs/canvas', 'not-installed'), context),
+  })
+  onTestFinished(() => hooks.deregister())
+
+  await expect(readPdf(bytes, createRecordingTarget())).rejects.toThrow(/@napi-rs\/canvas\. Install it/)
 })
 
 it('finds a heading that only its colour marks', async () => {

@@ -1,6 +1,7 @@
 import type { Graphic } from '../pages/find-graphics.ts'
 import type { ScannedPage } from '../pages/scan-page.ts'
 import type { Box } from '../pages/types.ts'
+import { findCommonest, roundSize } from '../text/typography.ts'
 
 /** What only several pages together reveal. */
 export interface DocumentStyle {
@@ -25,18 +26,13 @@ function countPages(pages: ScannedPage[], listKeys: (page: ScannedPage) => strin
 }
 
 export function measureDocument(pages: ScannedPage[]): DocumentStyle {
-  const lengths = new Map<number, number>()
-  for (const { size, text } of pages.flatMap(page => page.runs)) {
-    const rounded = Math.round(size * 2) / 2
-    lengths.set(rounded, (lengths.get(rounded) ?? 0) + text.length)
-  }
-
+  const runs = pages.flatMap(page => page.runs)
   const graphics = countPages(pages, page => page.graphics.map(getGraphicKey))
   const lines = countPages(pages, page => page.runs.map(getLineKey))
   const manyPages = Math.max(3, 0.4 * pages.length)
 
   return {
-    bodySize: [...lengths].sort((a, b) => b[1] - a[1])[0]?.[0] ?? 10,
+    bodySize: findCommonest(runs.map(run => [roundSize(run.size), run.text.length])) ?? 10,
     // Slides that build up repeat a figure too, but not on most pages.
     isDecoration: (graphic, page) =>
       graphics.get(getGraphicKey(graphic))! >= (isInMargin(graphic, page) ? 2 : Math.max(3, 0.6 * pages.length)),

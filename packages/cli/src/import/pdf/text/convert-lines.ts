@@ -4,6 +4,7 @@ import type { Mark, Span } from '#formats/mdast'
 import type { Line, LineRun } from './types.ts'
 import { createText } from '#compiler/source'
 import { toPhrasing } from '#formats/mdast'
+import { splitWhere } from '../figures/group-text.ts'
 import { dropCharacters, RE_UNSPACED } from './build-lines.ts'
 import { isBelow } from './group-blocks.ts'
 import { findCommonest } from './typography.ts'
@@ -81,11 +82,7 @@ export function convertCode(lines: Line[]): Code {
   const characterWidth = findCommonest(widths.map(width => [Math.round(width * 20) / 20, 1])) || 1
 
   // Each column of the page has its own margin.
-  const columns: Line[][] = []
-  for (const [index, line] of lines.entries()) {
-    if (index > 0 && isBelow({ ...line, left: 0 }, lines[index - 1]!)) columns.at(-1)!.push(line)
-    else columns.push([line])
-  }
+  const columns = splitWhere(lines, (column, line) => isBelow({ ...line, left: 0 }, column.at(-1)!))
 
   const rows = columns.flatMap(column => {
     const sharedMargin = findMargin([...columns[0]!, ...column])

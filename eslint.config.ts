@@ -50,6 +50,7 @@ const NONDETERMINISTIC_GLOBALS = [
 /** Sources that no page loads. */
 const NODE_ONLY_FILES = [
   'packages/cli/**',
+  'packages/formats/src/converters/powerpoint/**',
   'packages/kubernetes/src/{commands,deck,site,vite}/**',
   'packages/*/test/**',
 ]

@@ -18,7 +18,7 @@ export const CLI_CACHE_FOLDER =
   process.env.PODIUM_CACHE ?? (process.env.TEST_BUNDLE ? join(cacheFolder, 'bundle') : cacheFolder)
 
 /** Creates a folder with these files, which is deleted after the test. */
-export function createProject(files: Record<string, string> = {}): string {
+export function createProject(files: Record<string, string | Uint8Array> = {}): string {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'podium-project-')))
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
   for (const [name, content] of Object.entries(files)) {

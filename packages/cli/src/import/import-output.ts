@@ -59,8 +59,8 @@ export function listMissingFolders(path: string): string[] {
 
 /**
  * Writes all of the result or none of it. It is synchronous, so that Ctrl-C can't stop it halfway.
- * @param articles the Markdown by path
- * @param draftFolder has the images, on the same disk
+ * `articles`: the Markdown by path.
+ * `draftFolder` has the images, on the same disk.
  */
 export function writeOutput(output: ImportOutput, articles: Map<string, string>, draftFolder: string): void {
   const images = readdirSync(draftFolder)

@@ -163,7 +163,7 @@ function createSlideParts(slide: SampleSlide, name: string): Record<string, stri
   }
 }
 
-/** @param files are stored in `ppt/` */
+/** `files` are stored in `ppt/`. */
 export function createPowerPoint(slides: SampleSlide[], files: Record<string, string | Uint8Array> = {}): Uint8Array {
   // The parts are numbered backwards, because only the list gives the order.
   const names = slides.map((_, index) => `slide${slides.length - index}`)

@@ -1,10 +1,10 @@
 /** What a slide doesn't show starts with `ZQ`, or is red. */
 import type { SampleSlide } from './create-sample-powerpoint.ts'
 import { Buffer } from 'node:buffer'
+import { crc32 } from 'node:zlib'
 import { createCanvas, loadImage } from '@napi-rs/canvas'
 import { describe, expect, it } from 'vitest'
 import { buildReadingView, compile } from '#compiler'
-import { createPngChunk } from '../../../formats/src/images/strip-png.ts'
 import {
   createPowerPoint,
   NAMESPACES,
@@ -185,11 +185,9 @@ describe('pictures and paths', () => {
 
   it('removes metadata', async () => {
     const png = FILES['blue.png']
-    const tagged = Buffer.concat([
-      png.subarray(0, 33),
-      createPngChunk('tEXt', Buffer.from('Author\0ZQ')),
-      png.subarray(33),
-    ])
+    const chunk = Buffer.from('\0\0\0\x09tEXtAuthor\0ZQ....')
+    chunk.writeUInt32BE(crc32(chunk.subarray(4, -4)), chunk.length - 4)
+    const tagged = Buffer.concat([png.subarray(0, 33), chunk, png.subarray(33)])
     const shapes = [writePicture(FRAME, 'r:embed="blue"')]
     const { images } = await importSlide({ relationships, shapes }, { 'blue.png': tagged })
 

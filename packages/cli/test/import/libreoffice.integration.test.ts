@@ -42,7 +42,7 @@ async function expectCleanup([pid, workFolder]: string[]): Promise<void> {
   expect(existsSync(workFolder!)).toBe(false)
 }
 
-describe.runIf(process.platform === 'linux')('LibreOffice (needs Linux)', () => {
+describe.runIf(process.platform === 'linux')('running LibreOffice (needs Linux)', () => {
   it.each([
     ['is missing', undefined, /needs LibreOffice/],
     ['fails', 'exit 1', /LibreOffice failed/],

@@ -143,7 +143,7 @@ describe('figures', () => {
   })
 })
 
-describe("Office's equations", () => {
+describe('equations from Office', () => {
   function mark(name: string, codes: Record<string, number>): string {
     const font = { name, isBold: false, isItalic: false, isMonospace: false }
     const glyphs = Object.entries(codes).map(([text, code]) => ({ text, code, font }))

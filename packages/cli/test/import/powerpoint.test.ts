@@ -122,7 +122,7 @@ describe('text', () => {
     const formula = `<a14:m><m:oMath>${square}</m:oMath></a14:m>`
 
     expect(await importBody(writeParagraph(writeRun('Grows with ') + formula + writeRun(' here')))).toBe(
-      '- Grows with ${r}^{2}$ here',
+      `- Grows with \${r}^{2}$ here`,
     )
   })
 

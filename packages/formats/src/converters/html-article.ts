@@ -37,7 +37,7 @@ function markListedFootnotes(root: HtmlRoot): void {
     const isRaised = parent.tagName === 'sup' || (link.children[0] as Element | undefined)?.tagName === 'sup'
     if (!item || !(isRaised || isSidenote)) return
 
-    const note = notes.get(item) ?? { ...item, tagName: 'note-text', properties: { label: notes.size + 1 } }
+    const note = notes.get(item) ?? { ...item, tagName: 'note-text', properties: { label: String(notes.size + 1) } }
     notes.set(item, note)
     Object.assign(item, { children: [] })
     Object.assign(link, { tagName: 'note-sign', properties: note.properties, children: [] })

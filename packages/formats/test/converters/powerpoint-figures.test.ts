@@ -121,7 +121,7 @@ describe('grouping', () => {
   })
 })
 
-describe("LibreOffice's copy", () => {
+describe('the copy for LibreOffice', () => {
   it('has only the figure', () => {
     const link = '<p:cNvPr id="2" name=""><a:hlinkClick r:id="link" action="ppaction://macro?name=ZQrun"/></p:cNvPr>'
     const shapes = [

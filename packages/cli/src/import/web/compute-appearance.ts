@@ -145,7 +145,7 @@ function judgeBox(element: Element, style: Style, opacity: number): Visibility {
 }
 
 function applyDeclaration(appearance: Appearance, name: string, value: string, parent: Appearance): void {
-  if (/^(?:inherit|unset|currentcolor|)$/i.test(value)) return
+  if (/^(?:inherit|unset|currentcolor)?$/i.test(value)) return
 
   if (name === 'visibility') appearance.isInvisible = value === 'hidden' || value === 'collapse'
   if (name === 'color' || name === 'text-fill-color') appearance.colour = readColour(value)
@@ -196,7 +196,7 @@ export function computeAppearance(element: Element, declared: Style, parent: App
   }
 }
 
-/** @param hasAllStyles false if a stylesheet that wasn't read may set another colour or background */
+/** `hasAllStyles`: false if a stylesheet that wasn't read may set another colour or background. */
 export function judgeText(appearance: Appearance, hasAllStyles: boolean): Visibility {
   const { box, isInvisible, fontSize, indent, colour, background, hasBackdrop } = appearance
   if (isInvisible || fontSize <= MAX_INVISIBLE_FONT_SIZE || Math.abs(indent) >= OFF_SCREEN_PIXELS) return 'hidden'

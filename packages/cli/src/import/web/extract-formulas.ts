@@ -75,7 +75,7 @@ export function findTexDelimiters(document: Document): 'none' | 'standard' | 'do
   return /(?:\[|left["']?:)\s*["']\$["']/.test(scripts) ? 'dollars' : 'standard'
 }
 
-/** @param hasDollars false if `$…$` may be prices, so that it needs some TeX inside */
+/** `hasDollars`: false if `$…$` may be prices, so that it needs some TeX inside. */
 export function extractTypedFormulas(parent: Element, formulas: Formula[], hasDollars: boolean): void {
   function replaceFormula(source: string, ...groups: (string | undefined)[]): string {
     const [dollars, brackets, environment, , , parentheses, inline] = groups

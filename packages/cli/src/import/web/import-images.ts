@@ -28,7 +28,7 @@ const CONCURRENCY = 6
 const MAX_ICON_SIZE = 32
 const PLACEHOLDER = 'https://image.invalid/'
 const LAZY_ATTRIBUTES = ['data-src', 'data-lazy-src', 'data-original']
-const RE_SRCSET_CANDIDATE = /([^\s,]\S*)(?:(?<=,)|\s+([\d.]+)[wx])?/g
+const RE_SRCSET_CANDIDATE = /([^\s,]\S*)(?:(?<!,)\s+([\d.]+)[wx])?/g
 
 function parseSrcset(srcset: string | null | undefined): string[] {
   return [...(srcset ?? '').matchAll(RE_SRCSET_CANDIDATE)]
@@ -110,7 +110,7 @@ function readLocalImage(urls: string[], page: string): ImageFile | undefined {
   return readBytes(readFileSync(file))
 }
 
-/** @param withRetries undefined if nothing may be requested */
+/** `withRetries`: undefined if nothing may be requested. */
 async function loadImage(urls: string[], page: Page, withRetries?: RetryQueue): Promise<ImageFile> {
   // `fetch` decodes a data URL without a request.
   if (urls[0]!.startsWith('data:')) {

@@ -1,7 +1,7 @@
+import type { Buffer } from 'node:buffer'
 /** Reads a page from a file or a URL, and parses it as a browser does, without running or requesting anything in it. */
 import type { ImportTarget } from '#formats/documents'
 import type { FetchedResource, ResourceType } from '../../remote-images/fetch-url.ts'
-import { Buffer } from 'node:buffer'
 import { readFileSync, statSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { parseHTML } from 'linkedom'

@@ -207,13 +207,15 @@ function convertProse(lines: Line[]): RootContent[] {
 
   // An empty line belongs to the code above it.
   let role: Line['role'] = 'text'
-  return groupAdjacent(lines, line => (isEmptyLine(line) ? role : (role = line.role))).flatMap(({ key, items }) => {
-    if (key === 'code') return [{ type: 'code', value: joinCodeLines(items) } as RootContent]
-    return splitParagraphs(items).map(paragraph => ({
-      type: 'paragraph',
-      children: toPhrasing(joinLines(paragraph, { type: 'break' })),
-    }))
-  })
+  return groupAdjacent(lines, line => (isEmptyLine(line) ? role : (role = line.role))).flatMap(
+    ({ key, items }): RootContent[] => {
+      if (key === 'code') return [{ type: 'code', value: joinCodeLines(items) }]
+      return splitParagraphs(items).map(paragraph => ({
+        type: 'paragraph',
+        children: toPhrasing(joinLines(paragraph, { type: 'break' })),
+      }))
+    },
+  )
 }
 
 export function convertLines(lines: Line[]): RootContent[] {

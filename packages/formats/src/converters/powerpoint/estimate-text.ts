@@ -15,8 +15,7 @@ const NARROW_WIDTH = 0.84
 const NORMAL_WIDTH = 0.92
 const RE_NARROW_FONT = /calibri|times|garamond|narrow|condensed|gill sans|tw cen|corbel|candara/i
 const TAB_WIDTH = 72
-const RE_WORD_OR_SPACE =
-  /\s|[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}]|[^\s\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}]+/gu
+const RE_WORD_OR_SPACE = /[\s\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}]|[^\s\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}]+/gu
 const ALIGNMENTS: Record<string, number> = { ctr: 0.5, r: 1, b: 1 }
 
 export interface TextFrame {
@@ -72,7 +71,7 @@ function wrapLines({ runs }: SourceParagraph, width: number, scale: number, them
   return lines
 }
 
-/** @param error scales the text, to try what a wider or narrower font would do */
+/** `error` scales the text, to try what a wider or narrower font would do. */
 export function estimateText(frame: TextFrame, error = 1): { samples: TextSample[]; height: number } {
   const { box, properties } = frame
   const readInset = (names: string[], fallback: number) =>

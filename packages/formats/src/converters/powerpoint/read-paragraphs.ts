@@ -56,10 +56,7 @@ function listRuns(parent: Element | undefined): Element[] {
   })
 }
 
-/**
- * @param body a shape's or a cell's text body
- * @param style holds the colour that a shape's or a table's style gives to the text
- */
+/** Reads a shape's or a cell's text body. `style` holds the colour that a shape's or a table's style gives to it. */
 export function readParagraphs(
   body: Element | undefined,
   shape: SourceShape,

@@ -30,7 +30,7 @@ export function getTarget(part: XmlPart, id: string | undefined): string | undef
   return part.relationships.find(entry => entry.id === id)?.target
 }
 
-/** @param image an `a:blip` */
+/** `image`: an `a:blip`. */
 export function getImagePath(part: XmlPart, image: Element | undefined): string {
   return getTarget(part, getAttribute(image, 'r:embed')?.value) ?? ''
 }

@@ -87,7 +87,7 @@ function mayCover(cover: Layer, estimates: Point[][]): boolean {
   return likely.filter(point => isOpaqueAt(cover, point)).length >= Math.min(likely.length, MIN_SAMPLES_UNDER_PICTURE)
 }
 
-/** @param estimates the run's points at each size that is tried */
+/** `estimates`: the run's points at each size that is tried. */
 function judgeRun(run: TextRun, estimates: Point[][], { covers, backdrops, slide }: Surroundings) {
   const [likely = []] = estimates
   const possible = estimates.flat()

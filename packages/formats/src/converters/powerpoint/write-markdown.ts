@@ -1,5 +1,5 @@
 /** Writes the converted slides as one article. */
-import type { Paragraph, RootContent } from 'mdast'
+import type { Image, Paragraph, RootContent } from 'mdast'
 import type { Box } from '../../pptx/types.ts'
 import type { ImportTarget } from '../import-target.ts'
 import type { SlideBlock } from './arrange-items.ts'
@@ -25,7 +25,7 @@ const MIN_COVER_IMAGE_WIDTH = 200
 /** A wider image would be too small to read beside another. */
 const MAX_ASPECT_IN_ROW = 2.5
 
-const isImage = (block: RootContent): block is Paragraph =>
+const isImage = (block: RootContent): block is Paragraph & { children: [Image] } =>
   block.type === 'paragraph' && block.children[0]?.type === 'image'
 
 export function listFigures(slides: ConvertedSlide[]): Figure[] {

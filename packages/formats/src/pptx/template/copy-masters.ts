@@ -156,7 +156,11 @@ export function addCopy(copy: CopiedPart, kind: PartKind, context: CopyContext):
   target.xml.set(path, { type: kind as PartType, xml: new XMLSerializer().serializeToString(root), relationships })
 }
 
-export function copyPart(sourcePath: string, kind: PartKind, context: CopyContext): CopiedPart | undefined {
+export function copyPart(
+  sourcePath: string,
+  kind: PartKind,
+  context: CopyContext,
+): (CopiedPart & { kind: PartKind }) | undefined {
   const { source, copies } = context
   const known = copies.get(sourcePath)
   if (known) return known.kind === kind ? known : undefined

@@ -20,14 +20,14 @@ export interface TextBlock extends Box {
 }
 
 const FIGURE_WORDS =
-  'fig|figure|figura|figuur|abb|abbildung|bild|illustration|ilustración|schéma|graphique|gráfico|grafico|chart|diagram|exhibit|image|imagen|photo|rys|rysunek|obr|kuva|рис|рисунок|图|圖|図|그림'
-const TABLE_WORDS = 'tab|table|tableau|tabelle|tabla|tabela|tabella|tabel|tabell|cuadro|таблица|表|표'
+  'fig|figure|figura|figuur|abb|abbildung|bild|illustration|ilustración|schéma|graphique|gráfico|grafico|chart|diagram|exhibit|image|imagen|photo|rys|rysunek|obr|kuva|рис|рисунок|[图圖図]|그림'
+const TABLE_WORDS = 'tab|table|tableau|tabelle|tabla|tabela|tabella|tabel|tabell|cuadro|таблица|[表표]'
 const RE_CAPTION = new RegExp(
   String.raw`^(?:(?<figure>${FIGURE_WORDS})|${TABLE_WORDS})\.? ?(?:[a-z]\.?)?(?:\d{1,3}(?:[.-]\d{1,3}){0,2}[a-z]?|[ivx]{1,5})(?![\p{L}\d]|\.\d)(?<rest>.{0,3})`,
   'iu',
 )
 /** "Figure 2 shows" and "Figure 2, which" start sentences. */
-const RE_AFTER_NUMBER = /^ ?(?:$|[:.|–—-]|[\p{Lu}\p{Lo}])/u
+const RE_AFTER_NUMBER = /^ ?(?:$|[:.|–—\p{Lu}\p{Lo}-])/u
 
 function getCaptionKind(text: string): TextBlock['captionOf'] {
   const groups = RE_CAPTION.exec(text)?.groups

@@ -40,7 +40,7 @@ export function isTabular(phrases: Phrase[]): boolean {
 
 /**
  * Adds nearby parts to a region, for as long as it covers no prose.
- * @param getReach how far from the region a part may be, in ems
+ * `getReach`: how far from the region a part may be, in ems.
  */
 export function growRegion(
   seed: Part,

@@ -88,7 +88,7 @@ function measureChange(glyph: Glyph, drawn: Pixels, background: Pixels): GlyphCh
 /**
  * Finds the glyphs that change the page when they are drawn. That one test covers boxes and pictures on top, clipping,
  * transparency, the background's colour and hidden layers.
- * @param background the page without text
+ * `background`: the page without text.
  */
 export async function findVisibleGlyphs(
   view: PageView,

@@ -110,7 +110,7 @@ function getOutline(glyph: ShownGlyph, font: PdfjsFont, page: PDFPageProxy): num
 
 /**
  * Positions the glyphs of one `showText`, and moves the pen.
- * @param matrix from the start of the line to the page
+ * `matrix`: from the start of the line to the page.
  */
 export function placeGlyphs(
   shown: (ShownGlyph | number)[],

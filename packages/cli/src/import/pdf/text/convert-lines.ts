@@ -56,8 +56,8 @@ function toSpans(run: LineRun, ignored: Mark[]): Span[] {
 }
 
 /**
- * @param options.skipped the length of a list marker
- * @param options.isHeading drops the emphasis that the whole text has
+ * `skipped`: the length of a list marker.
+ * `isHeading` drops the emphasis that the whole text has.
  */
 export function convertInline(
   lines: Line[],
@@ -100,7 +100,9 @@ export function convertCode(lines: Line[]): Code {
   return { type: 'code', value: rows.join('\n') }
 }
 
-const findMargin = (lines: Line[]) => lines.reduce((least, line) => Math.min(least, line.left), Infinity)
+function findMargin(lines: Line[]): number {
+  return lines.reduce((least, line) => Math.min(least, line.left), Infinity)
+}
 
 function layOutRuns(runs: LineRun[], margin: number, characterWidth: number): string {
   const parts = runs.map((run, index) => {

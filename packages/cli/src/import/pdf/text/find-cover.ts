@@ -26,7 +26,7 @@ function takeUntil(blocks: TextBlock[], isEnd: (block: TextBlock, index: number)
   return end < 0 ? blocks : blocks.slice(0, end)
 }
 
-/** @param headings the blocks that are set like headings */
+/** `headings`: the blocks that are set like headings. */
 export function findCover(blocks: Block[], headings: TextBlock[]): Cover {
   const texts = blocks.filter(isText)
   // A browser may print the title after the text.

@@ -54,7 +54,9 @@ function isRunning(group: Line[], pageCount: number): boolean {
   return pages.length >= (pageCount > 4 ? 3 : 2) && (closeCount * 2 >= pages.length || group.every(isPageNumber))
 }
 
-const isPageNumber = (line: Line) => RE_PAGE_NUMBER.test(line.text)
+function isPageNumber(line: Line): boolean {
+  return RE_PAGE_NUMBER.test(line.text)
+}
 
 function findRunningLines(pages: TextPage[], bodySize: number, isSlides: boolean): Line[] {
   const candidates = new Set(

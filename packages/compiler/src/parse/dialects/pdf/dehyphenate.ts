@@ -23,7 +23,7 @@ function collectWholeWords(rows: TextLine[]): Set<string> {
 /**
  * Creates a function that decides whether a line-end hyphen stays: `enslave-` + `ment` drops it, `rice-` + `growing`
  * keeps it. The function returns the first half, or undefined if the line doesn't end inside a word.
- * @param hasHyphenation the text is known to be set with hyphenation
+ * `hasHyphenation`: the text is known to be set with hyphenation.
  */
 export function createDehyphenator(
   rows: TextLine[],

@@ -27,6 +27,11 @@ function limitToState({ from, to, state }: PartStyle): ClickRange {
   return { from: Math.max(from, state.from), to: Math.min(to, state.to) }
 }
 
+/** Returns the first click at which a part that moves is seen where it is in this state. */
+function findMoveClick({ style }: DrawingPart): number | undefined {
+  return style.moves.length > 0 ? limitToState(style).from : undefined
+}
+
 /** A problem of one part, or between two. */
 interface Conflict {
   problem: string
@@ -134,7 +139,7 @@ export function checkLayout(
 
       // A conflict that lasts for several states is reported for the first.
       const conflicts = checkPart(part, siblings).filter(({ problem }) => !reported.has(`${index} ${problem}`))
-      for (const { problem, fix, other, click } of conflicts) {
+      for (const { problem, fix, other, click = findMoveClick(part) } of conflicts) {
         const words = [describe(part), problem, other && describe(other), click && `at click ${click}`]
         problems.push({ line: part.line, message: `${words.filter(Boolean).join(' ')}. ${fix}` })
         reported.add(`${index} ${problem}`)

@@ -3,8 +3,10 @@ import type { DrawingProblem } from '#compiler'
 import type { PartStyle } from './types.ts'
 import { closestMatch } from 'leven'
 import { isElement, isText } from '#base/xml'
+import { MAX_CLICKS } from './parse-click-entries.ts'
 import { getLine, quote, readAttribute, readProperty } from './parse-svg.ts'
-import { CLASSES, MAX_CLICKS, parseChanges, ROOT_CLASSES, splitClasses } from './read-style.ts'
+import { checkMoves } from './read-moves.ts'
+import { CLASSES, parseChanges, ROOT_CLASSES, splitClasses } from './read-style.ts'
 
 const RE_GEOMETRY =
   /^(?:[cdr]?[xy][12]?|[rd]|width|height|points|transform|viewBox|text-anchor|baseline-shift|font-style)$/
@@ -14,6 +16,8 @@ const RE_DEFAULT_ORIGIN = /^(?:0(?:px|%)? 0(?:px|%)?|left top|top left|view-box)
 const RE_NON_WORD = /[^\w-]+/
 const RE_STRUCTURE = /^(?:id|class|href|xmlns|version|role)$|^(?:data|aria)-|:/
 
+const CLIP_FIX = 'Use <g class="clipped">, which is cut to its first shape'
+
 /** Attributes without which the drawing says something else, with their fixes. */
 const CONTENT_ATTRIBUTES = new Map([
   ['marker-end', 'Use class="arrow"'],
@@ -21,8 +25,8 @@ const CONTENT_ATTRIBUTES = new Map([
   ['text-decoration', 'Use class="muted" or class="bold"'],
   ['data-clicks', 'Did you mean "data-click"?'],
   ['v-click', 'Did you mean "data-click"?'],
-  ['clip-path', 'Draw only the visible part'],
-  ['mask', 'Draw only the visible part'],
+  ['clip-path', CLIP_FIX],
+  ['mask', CLIP_FIX],
 ])
 
 function hasArrowhead(marker: string, { kind, modifiers }: PartStyle): boolean {
@@ -72,9 +76,12 @@ function checkChanges(element: Element): DrawingProblem[] {
 /** Reports the classes and attributes of an element that have no effect. */
 export function checkMarkup(element: Element, style: PartStyle): DrawingProblem[] {
   const line = getLine(element)
-  const known = element.localName === 'svg' ? [...CLASSES, ...ROOT_CLASSES] : CLASSES
+  const known = element.localName === 'svg' ? [...CLASSES, ...ROOT_CLASSES] : [...CLASSES, 'clipped']
   const classes = splitClasses(readAttribute(element, 'class'))
-  const problems = [...checkClasses(classes, known, line), ...checkChanges(element)]
+  const problems = [...checkClasses(classes, known, line), ...checkChanges(element), ...checkMoves(element)]
+
+  if (classes.includes('clipped') && !['g', 'svg'].includes(element.localName))
+    problems.push({ line, message: `the class "clipped" has no effect on <${element.localName}>. ${CLIP_FIX}` })
 
   for (const [name, fix] of CONTENT_ATTRIBUTES) {
     if ((readProperty(element, name) ?? 'none') === 'none' || hasArrowhead(name, style)) continue

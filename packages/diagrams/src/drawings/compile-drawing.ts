@@ -2,6 +2,7 @@ import type { Element } from '@xmldom/xmldom'
 import type { DrawingLabel, DrawingProblem, FoundDrawing } from '#compiler'
 import type { Bounds, DrawingLookups, DrawingPart, TextPart } from './types.ts'
 import { checkLayout } from './check-layout.ts'
+import { createMoveTable } from './create-move-table.ts'
 import { listShapesAt, sharesClick } from './find-surfaces.ts'
 import { getBounds, getCenter, getCorners, transformPoint } from './geometry.ts'
 import { isBadge } from './is-badge.ts'
@@ -115,6 +116,7 @@ function compileRoot(root: Element, lookups: DrawingLookups): CompiledDrawing {
 
   if (size === 'full') squareBackgrounds(root)
   const { parts, texts, clicks, problems } = readParts(root, [scale, 0, 0, scale, -x * scale, -y * scale], lookups)
+  const moveTable = createMoveTable(parts)
   const bounds = { left: 0, top: 0, right: width, bottom: height }
   const layoutProblems = checkLayout(parts, clicks, bounds, toViewBox, formatViewBox(canvas))
   const labels = texts.map(lines => createLabel(lines, parts))
@@ -127,6 +129,7 @@ function compileRoot(root: Element, lookups: DrawingLookups): CompiledDrawing {
     width,
     height,
     'data-clicks': clicks,
+    'data-moves': moveTable,
   }
   const svg = renderTag('svg', attributes, renderParts(parts, clicks))
   return {

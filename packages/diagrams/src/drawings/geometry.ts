@@ -3,9 +3,20 @@ import type { Bounds, Matrix } from './types.ts'
 import svgpath from 'svgpath'
 
 const CURVE_STEPS = 8
+export const IDENTITY: Matrix = [1, 0, 0, 1, 0, 0]
 
 export function transformPoint([x, y]: Point, [a, b, c, d, e, f]: Matrix): Point {
   return [a * x + c * y + e, b * x + d * y + f]
+}
+
+/** The result applies `inner` first. */
+export function multiplyMatrices(outer: Matrix, inner: Matrix): Matrix {
+  return appendTransform(outer, `matrix(${inner.join(' ')})`)
+}
+
+export function invertMatrix([a, b, c, d, e, f]: Matrix): Matrix {
+  const determinant = a * d - b * c
+  return [d, -b, -c, a, c * f - d * e, b * e - a * f].map(value => value / determinant) as Matrix
 }
 
 /** svgpath doesn't expose matrices, so this reads the result from where the unit vectors land. */

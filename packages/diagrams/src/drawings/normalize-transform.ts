@@ -1,3 +1,5 @@
+import type { TransformFunction } from './types.ts'
+
 const ARGUMENT_COUNTS = new Map([
   ['matrix', [6]],
   ['translate', [1, 2]],
@@ -16,16 +18,18 @@ function tokenize(text: string, pattern: RegExp): RegExpExecArray[] | undefined 
   return matches.map(([match]) => match).join('') === text ? matches : undefined
 }
 
-function normalizeFunction([, name, values]: RegExpExecArray): string | undefined {
-  const numbers = tokenize(values!.trim(), RE_ARGUMENT)?.map(([, number]) => number)
-  return numbers && ARGUMENT_COUNTS.get(name!)?.includes(numbers.length) ? `${name}(${numbers.join(' ')})` : undefined
+function parseFunction([, name = '', text = '']: RegExpExecArray): TransformFunction | undefined {
+  const values = tokenize(text.trim(), RE_ARGUMENT)?.map(([, number]) => Number(number))
+  return values && ARGUMENT_COUNTS.get(name)?.includes(values.length) ? { name, values } : undefined
 }
 
-/**
- * Rewrites a transform for svgpath, which silently skips what it can't read, even for a trailing comma.
- * @returns undefined if the transform is not valid
- */
-export function normalizeTransform(transform: string): string | undefined {
-  const functions = tokenize(transform, RE_FUNCTION)?.map(normalizeFunction)
-  return functions?.every(Boolean) ? functions.join(' ') : undefined
+/** Returns undefined if the transform is not valid. */
+export function parseTransform(transform: string): TransformFunction[] | undefined {
+  const functions = tokenize(transform, RE_FUNCTION)?.map(parseFunction)
+  return functions?.every(parsed => parsed !== undefined) ? functions : undefined
+}
+
+/** Prints a transform for svgpath, which silently skips what it can't read, even for a trailing comma. */
+export function formatTransform(functions: TransformFunction[]): string {
+  return functions.map(({ name, values }) => `${name}(${values.join(' ')})`).join(' ')
 }

@@ -6,6 +6,7 @@ import { blendTints } from './blend-tints.ts'
 import { checkMarkup } from './check-markup.ts'
 import { appendTransform, getBounds, getCorners, transformPoint } from './geometry.ts'
 import { layoutText } from './layout-text.ts'
+import { placeParts } from './moves.ts'
 import { DrawingError, getLine, quote, readHref, readLength } from './parse-svg.ts'
 import { readPhoto } from './read-photo.ts'
 import { readShape, SHAPES } from './read-shape.ts'
@@ -214,7 +215,8 @@ function readState(root: Element, matrix: Matrix, lookups: DrawingLookups, state
     checked: new Set(),
     budget: { ...LIMITS },
   }
-  visitNode(context, root, { state, matrix, from: 0, to: Infinity, scripts: [], modifiers: [] }, 0, ['svg'])
+  visitNode(context, root, { state, matrix, from: 0, to: Infinity, moves: [], scripts: [], modifiers: [] }, 0, ['svg'])
+  placeParts(context.parts)
   blendTints(context.parts)
   return context
 }
@@ -224,7 +226,7 @@ function checkStateCount(root: Element, { budget }: ReadContext, count: number):
     const used = limit - budget[unit as keyof typeof LIMITS]
     if (used * count <= limit * STATE_ALLOWANCE) continue
 
-    const problem = `the drawing has over ${limit * STATE_ALLOWANCE} ${unit}, with a copy for each click in data-class`
+    const problem = `the drawing has over ${limit * STATE_ALLOWANCE} ${unit}, with a copy for each click in data-class or data-transform`
     throw new DrawingError(getLine(root), `${problem}. Simplify it, or use fewer clicks`)
   }
 }

@@ -1,7 +1,9 @@
 import type { Element } from '@xmldom/xmldom'
 import type { ClickRange, Matrix, PartStyle } from './types.ts'
 import { appendTransform } from './geometry.ts'
-import { normalizeTransform } from './normalize-transform.ts'
+import { readMoves } from './moves.ts'
+import { formatTransform, parseTransform } from './normalize-transform.ts'
+import { MAX_CLICKS, parseClickEntries } from './parse-click-entries.ts'
 import { isInRange, readAttribute, readProperty, rejectAttribute } from './parse-svg.ts'
 import { readTextPaint } from './visibility.ts'
 
@@ -17,33 +19,24 @@ export const KINDS = ['arrow', 'grid', 'line', 'code', 'group', 'tint', 'solid',
 export const SIZES = ['huge', 'large', 'medium', 'small']
 const ANCHORS = ['start', 'end']
 const SCRIPTS = ['sub', 'super']
-const MODIFIERS = ['thick', 'dashed', 'both', 'mono', 'bold', 'italic', 'heading']
-export const CLASSES = [...HUES, ...TONES, 'idle', ...KINDS, ...SIZES, ...ANCHORS, ...MODIFIERS]
+const MODIFIERS = ['thick', 'dashed', 'both', 'mono', 'bold', 'italic', 'heading', 'shaded', 'glow']
+const BLUR_CLASSES = ['blurred', 'sharp']
+export const CLASSES = [...HUES, ...TONES, 'idle', ...KINDS, ...SIZES, ...ANCHORS, ...MODIFIERS, ...BLUR_CLASSES]
 /** They set the drawing's height. */
 export const ROOT_CLASSES = ['tall', 'full']
 
-export const MAX_CLICKS = 30
 const RE_SPACE = /\s+/
-const RE_CHANGE = /^(\d+) *:([^:]+)$/
 const RE_CLICKS = /^(\d+)(?: ?[-–] ?(\d+))?$/
 
 export function splitClasses(value = ''): string[] {
   return value.split(RE_SPACE).filter(Boolean)
 }
 
-function parseChange(text: string): ClassChange | undefined {
-  const [, digits, names] = RE_CHANGE.exec(text) ?? []
-  const click = Number(digits)
-  return click >= 1 && click <= MAX_CLICKS ? { click, classes: splitClasses(names) } : undefined
-}
-
 /** Returns the entries of `data-class` as written, with undefined for a malformed one. */
 export function parseChanges(element: Element): (ClassChange | undefined)[] {
-  const entries = readAttribute(element, 'data-class')?.split(';') ?? []
-  return entries
-    .map(entry => entry.trim())
-    .filter(Boolean)
-    .map(parseChange)
+  return parseClickEntries(element, 'data-class').map(
+    entry => entry && { click: entry.click, classes: splitClasses(entry.value) },
+  )
 }
 
 /** Returns the changes that take effect, earliest first. */
@@ -69,8 +62,8 @@ function readMatrix(element: Element, parent: Matrix): Matrix {
   const transform = readProperty(element, 'transform')
   if (!transform || transform === 'none') return parent
 
-  const normalized = normalizeTransform(transform)
-  const matrix = normalized === undefined ? undefined : appendTransform(parent, normalized)
+  const functions = parseTransform(transform)
+  const matrix = functions && appendTransform(parent, formatTransform(functions))
   if (matrix?.every(isInRange)) return matrix
   return rejectAttribute(element, 'transform', 'Write numbers without units, as in "translate(20 40) rotate(90)"')
 }
@@ -99,6 +92,16 @@ function findIdleClick(changes: ClassChange[], inherited: number | undefined): n
   return since
 }
 
+/** `sharp` ends an inherited blur. On a group, it also ends the blur that its parts had before that click. */
+function readBlur(changes: ClassChange[], parent: PartStyle): { isBlurred: boolean; sharpSince: number } {
+  const { sharpSince = 0 } = parent
+  const last = changes.findLast(({ classes }) => classes.some(name => BLUR_CLASSES.includes(name)))
+
+  if (!last) return { isBlurred: parent.modifiers.includes('blurred'), sharpSince }
+  if (last.classes.includes('sharp')) return { isBlurred: false, sharpSince: Math.max(last.click, sharpSince) }
+  return { isBlurred: last.click >= sharpSince, sharpSince }
+}
+
 /** Every string in the result is a known name, never text from the file. */
 export function readStyle(element: Element, parent: PartStyle): PartStyle {
   const changes = listAppliedChanges(element, parent.state)
@@ -115,19 +118,25 @@ export function readStyle(element: Element, parent: PartStyle): PartStyle {
   const idleSince = findIdleClick(changes, parent.idleSince)
   const isIdle = idleSince !== undefined
 
+  const modifiers = MODIFIERS.filter(name => classes.includes(name) || parent.modifiers.includes(name))
+  const { isBlurred, sharpSince } = readBlur(changes, parent)
+  if (isBlurred) modifiers.push('blurred')
+
   return {
     ...readClicks(element, parent),
     state: parent.state,
     matrix: readMatrix(element, parent.matrix),
+    moves: readMoves(element, parent),
     // What is empty or gone stays so in an idle group.
     hue: isIdle && hue !== 'muted' ? 'idle' : hue,
     tone: isIdle ? undefined : (findClass(TONES) ?? parent.tone),
     idleSince,
+    sharpSince,
     kind: findClass(KINDS) ?? parent.kind,
     size: findClass(SIZES) ?? parent.size,
     anchor: findClass(ANCHORS) ?? findValue('text-anchor', [...ANCHORS, 'middle']) ?? parent.anchor,
     scripts: script ? [...parent.scripts, script] : parent.scripts,
     paint: readTextPaint(element, parent.paint),
-    modifiers: MODIFIERS.filter(name => classes.includes(name) || parent.modifiers.includes(name)),
+    modifiers,
   }
 }

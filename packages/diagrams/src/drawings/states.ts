@@ -1,11 +1,12 @@
-/** `data-class` changes an element's classes on a click. The drawing is read once for each state between such clicks. */
+/** `data-class` and `data-transform` change an element on a click. The drawing is read once for each state between such clicks. */
 import type { Element } from '@xmldom/xmldom'
 import type { ClickRange, DrawingPart } from './types.ts'
+import { readMoveEntries } from './read-moves.ts'
 import { readChanges } from './read-style.ts'
 
 /** Splits a drawing's clicks wherever one of the elements changes. */
 export function listStates(elements: Element[]): ClickRange[] {
-  const clicks = elements.flatMap(readChanges).map(({ click }) => click)
+  const clicks = [...elements.flatMap(readChanges), ...elements.flatMap(readMoveEntries)].map(({ click }) => click)
   const starts = [...new Set([0, ...clicks])].sort((a, b) => a - b)
   return starts.map((from, index) => ({ from, to: (starts[index + 1] ?? Infinity) - 1 }))
 }

@@ -17,6 +17,29 @@ export interface ClickRange {
   to: number
 }
 
+export interface TransformFunction {
+  name: string
+  values: number[]
+}
+
+/** An entry of `data-transform`. */
+export interface MoveEntry {
+  click: number
+  functions: TransformFunction[]
+}
+
+/** An element's `data-transform`, in one state. */
+export interface Move {
+  /** Its row in the table of moves. */
+  id?: number
+  line: number
+  entries: MoveEntry[]
+  /** The matrix of the element's parent, without any moves. */
+  frame: Matrix
+  /** From the original position to that of this state, in pixels, with the moves of its ancestors. */
+  matrix: Matrix
+}
+
 /** The inherited properties that can make text invisible. A child can override each of them. */
 export interface TextPaint {
   lacksFill?: boolean
@@ -29,13 +52,18 @@ export interface TextPaint {
 
 /** What an element's classes, transform and clicks amount to, with those of its ancestors. */
 export interface PartStyle extends ClickRange {
-  /** The clicks at which no `data-class` of the drawing changes these classes. */
+  /** The clicks during which no element of the drawing changes its classes or moves. */
   state: ClickRange
+  /** To the original position. */
   matrix: Matrix
+  /** Outermost first. */
+  moves: Move[]
   hue?: string
   tone?: string
   /** The click at which it became idle. */
   idleSince?: number
+  /** The click at which it or a group last became sharp. */
+  sharpSince?: number
   kind?: string
   size?: string
   anchor?: string
@@ -50,6 +78,8 @@ interface BasePart {
   line: number
   style: PartStyle
   bounds: Bounds
+  /** Set if it moves: the part with the points and bounds of its original position. */
+  original?: DrawingPart
 }
 
 /** Its lengths are in the units of its `<image>`. */

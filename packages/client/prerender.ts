@@ -1,6 +1,7 @@
 /** What Node needs to write a page's markup before its script runs. */
 export type { DiagramStep, DiagramStepOptions } from './src/diagram/diagram-steps.ts'
 export { listDiagramSteps } from './src/diagram/diagram-steps.ts'
+export { scopeClonedDrawings, scopeDrawingIds } from './src/diagram/drawing-ids.ts'
 export { listDrawingSteps, renderDrawingState } from './src/diagram/drawing-states.ts'
 export { highlightMarkup } from './src/diagram/highlight-nodes.ts'
 export { selectLabels } from './src/diagram/quiz-labels.ts'

@@ -66,6 +66,8 @@ export async function withPrintedSlides<T>(read: (container: HTMLElement, css: s
   const app = createApp({
     render: () => slides.map((slide, i) => h(SlideCanvas, { id: `${i + 1}-page`, slide, no: i + 1, as: 'print' })),
   })
+  // The editor's own slides are in the same document.
+  app.config.idPrefix = 'saved'
   try {
     app.mount(container)
     await nextTick()

@@ -11,7 +11,7 @@ export const PODIUM_KEYS =
   toSet(`actor affiliations articleNotes authors bars blockClicks borrowedCaptions caption captioned captions
   cellOutput chapter clock clockSays closing closingSize codeFile codeSize columns coverImage credit date
   denseCode description footnoteHeight formulaScale framed gallery grid highlights itemClicks kicker kind missing nameSize night
-  opensChapter pictureWidth prompt qrCode revealsAnswer rightChoices section sections sideWidth size source subtitle textSize
+  opensChapter pictureWidth prompt qrCode revealsAnswer revealsLines rightChoices section sections sideWidth size source subtitle textSize
   titleSize updated endLink finalClaim keyStep slideCredit callouts drawingWidth rowHeight fullDrawing
   pictureAt pictureClick slidevRoot`)
 /** Slidev passes other keys to the layout's root element as attributes. These have an effect there. */

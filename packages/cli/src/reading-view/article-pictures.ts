@@ -1,7 +1,7 @@
 import type { ReadingOptions, ReadingView } from '#compiler'
 import type { PagePicture, PageStep, SvgFrame } from './page-picture.ts'
 import { listPrintedSteps, parseDrawing } from '#client/pictures'
-import { listDrawingSteps, renderDrawingState } from '#client/prerender'
+import { listDrawingSteps, renderDrawingState, scopeDrawingIds } from '#client/prerender'
 import { escapeHtml } from '../site/meta-tags.ts'
 import { renderDiagramSteps } from './render-diagram-steps.ts'
 
@@ -25,6 +25,14 @@ export function renderDrawingSteps(svg: string, captions?: readonly string[], al
   }))
 }
 
+/** A page may show several steps of a drawing, and the same drawing several times. */
+function scopeSteps(steps: PageStep[], scope: string): PageStep[] {
+  return steps.map((step, index) => ({
+    ...step,
+    frame: { wide: scopeDrawingIds(step.frame.wide, `${scope}-${index}`) },
+  }))
+}
+
 function renderInlineDiagram({ wide, portrait }: SvgFrame, name: string): string {
   const landscape = `<span class="wide">${wide.replaceAll('{id}', `${name}-`)}</span>`
   if (portrait === undefined) return landscape
@@ -33,6 +41,8 @@ function renderInlineDiagram({ wide, portrait }: SvgFrame, name: string): string
 
 /** Tells the compiler which pictures have steps, and gives it the markup of those that stay in the text. */
 export function createPictureLookup({ diagrams, drawings }: ArticleSvgs): Pick<ReadingOptions, 'drawing' | 'hasSteps'> {
+  let copies = 0
+
   return {
     hasSteps(name) {
       const parsed = parseDrawing(drawings?.get(name) ?? diagrams?.get(name)?.wide ?? '')
@@ -40,7 +50,8 @@ export function createPictureLookup({ diagrams, drawings }: ArticleSvgs): Pick<R
     },
     drawing(name) {
       const drawing = drawings?.get(name)
-      if (drawing) return listPrintedSteps(renderDrawingSteps(drawing)).map(({ frame }) => frame.wide)
+      const steps = drawing && scopeSteps(renderDrawingSteps(drawing), `inline-${copies++}`)
+      if (steps) return listPrintedSteps(steps).map(({ frame }) => frame.wide)
 
       const diagram = diagrams?.get(name)
       return diagram && renderInlineDiagram(diagram, name)
@@ -58,8 +69,9 @@ export function renderFigures(
   for (const { id, name, captions, altText } of passages.flatMap(({ figures = [] }) => figures)) {
     const drawing = drawings?.get(name)
     const diagram = diagrams?.get(name)
-    if (drawing) pictures.set(id, { steps: renderDrawingSteps(drawing, captions, altText) })
-    else if (diagram) pictures.set(id, { steps: renderDiagramSteps(diagram, `figure-${pictures.size}`) })
+    const scope = `figure-${pictures.size}`
+    if (drawing) pictures.set(id, { steps: scopeSteps(renderDrawingSteps(drawing, captions, altText), scope) })
+    else if (diagram) pictures.set(id, { steps: renderDiagramSteps(diagram, scope) })
   }
   return pictures
 }

@@ -1,7 +1,7 @@
 import type { Buffer } from 'node:buffer'
 import type { BrowserContextOptions, Page } from 'playwright-core'
 import type { RenderedText } from './critical-css.ts'
-import { findRenderedSlide } from '#client/prerender'
+import { findRenderedSlide, scopeDrawingIds } from '#client/prerender'
 import { SLIDEV_SELECTORS } from '#client/slidev'
 import { preloadPage, withPage } from '../browser/shared-browser.ts'
 import { proxyPageRequests } from '../browser/survive-network-change.ts'
@@ -121,7 +121,7 @@ export async function prerender(folder: string, below: string): Promise<Prerende
     const screenshot = await canvas.screenshot()
     const element =
       `<div id="prerendered" style="${size}"><div class="prerendered-frame">` +
-      `<div class="prerendered-canvas">${slide}</div></div>${bar}${below}</div>`
+      `<div class="prerendered-canvas">${scopeDrawingIds(slide, 'prerendered')}</div></div>${bar}${below}</div>`
     await page.evaluate(html => document.body.insertAdjacentHTML('afterbegin', html), element)
     return { element, style: await extractCriticalCss(page, folder, texts), files, screenshot }
   })

@@ -1,49 +1,53 @@
 <script setup lang="ts">
 import type { ParsedDrawing } from '../drawing-registry.ts'
-import { computed, mergeProps, nextTick, onBeforeUnmount, onMounted, shallowRef, useTemplateRef } from 'vue'
+import { computed, nextTick, onBeforeUnmount, onMounted, shallowRef, useId, useTemplateRef, watchPostEffect } from 'vue'
 import { listPrintedSteps } from '../picture-steps.ts'
-import { useNav, useSlideContext } from '../slide/client.ts'
+import { useSlideContext } from '../slide/client.ts'
 import { findOnlyPrintedStep } from '../slide/find-only-printed-step.ts'
-import { highlightLines } from '../slide/highlight-lines.ts'
+import { showPrintedLines } from '../slide/line-steps.ts'
 import { printClicksBySlide } from '../slide/print-clicks.ts'
 import SlideFooter from '../slide/SlideFooter.vue'
 import { useSinglePagePrint } from '../slide/useSinglePagePrint.ts'
 import { useSlidevElements } from '../slide/useSlidevElements.ts'
 import { useClicks } from '../slide/useSteps.ts'
-import { listDrawingSteps, renderDrawingState } from './drawing-states.ts'
+import { scopeClonedDrawings, scopeDrawingIds } from './drawing-ids.ts'
+import { listDrawingSteps, showDrawingState } from './drawing-states.ts'
+import { useStepDirection } from './useStepDirection.ts'
 
 /** A compiled `.drawing.svg`, revealed click by click. */
 const props = defineProps<{ drawing: ParsedDrawing; alt?: string; captions?: string[] }>()
 
 const { $frontmatter, $page, $renderContext } = useSlideContext()
-const { isPrintMode } = useNav()
 const { printed, slide } = useSlidevElements()
 const isSinglePagePrint = useSinglePagePrint()
 const root = useTemplateRef<SVGSVGElement>('root')
 
-const { attributes, content } = props.drawing
+const markup = scopeDrawingIds(props.drawing.content, useId())
 const steps = computed(() => listDrawingSteps(props.drawing, props.captions))
 const onlyStep = findOnlyPrintedStep(steps.value, $frontmatter.keyStep)
 const staticClicks = onlyStep === undefined ? listPrintedSteps(steps.value).map(({ frame }) => frame) : [onlyStep]
 const { step, firstClick } = useClicks(steps.value.length - 1)
+const direction = useStepDirection(step)
 
-const isLive = computed(() => !isPrintMode.value && $renderContext.value === 'slide')
 const shown = computed(() => {
   if (isSinglePagePrint.value) return steps.value[staticClicks[0]!]!
   return steps.value.at($renderContext.value === 'overview' ? -1 : step.value)!
 })
-const markup = computed(() => renderDrawingState(content, shown.value.frame))
-/** The PowerPoint export animates the parts from `data-first-click` on. */
-const svgAttributes = computed(() =>
-  mergeProps(attributes, { 'class': { 'is-live': isLive.value }, 'data-first-click': firstClick.value }),
-)
+/** The PowerPoint export animates the parts from `data-first-click` on. An HTML file prints a `data-printed` step. */
+const svgAttributes = computed(() => ({
+  ...props.drawing.attributes,
+  'data-first-click': firstClick.value,
+  'data-printed': (shown.value.isPrinted && shown.value !== steps.value.at(-1)) || undefined,
+  'data-stepping': direction.value,
+}))
+
+watchPostEffect(() => root.value && showDrawingState(root.value, shown.value.frame))
 
 const extraPages = shallowRef<Element[]>([])
 
-/** Gives the code beside a printed drawing the highlight of the same click, instead of those of all clicks. */
-function syncHighlight(page: Element, click: number): void {
-  const lines: number[] | undefined = $frontmatter.highlights?.[click] ?? $frontmatter.highlights?.at(-1)
-  if (lines) highlightLines(page, index => lines.includes(index))
+/** The code beside a drawing may have more steps. The drawing's last page stands for the last of them. */
+function showCode(page: Element, click: number): void {
+  showPrintedLines(page, click === steps.value.length - 1 ? Infinity : click)
 }
 
 /** Copies the printed page, whatever its layout, with the drawing at another click and without the footer. */
@@ -53,9 +57,10 @@ function copyPage(page: Element, click: number): Element {
   const svg = copy.querySelectorAll('svg')[index]!
 
   copy.id = `${page.id}-drawing-${index}-${click}`
-  svg.innerHTML = renderDrawingState(content, click)
+  scopeClonedDrawings([copy], `page-${index}-${click}`)
+  showDrawingState(svg, click)
   if (props.captions) svg.nextElementSibling!.textContent = steps.value[click]!.caption ?? ''
-  syncHighlight(copy, click === staticClicks.at(-1) ? Infinity : click)
+  showCode(copy, click)
   copy.querySelector('.slide-footer')?.remove()
   return copy
 }
@@ -64,11 +69,13 @@ onMounted(async () => {
   // The slide shows the blocks after a pause once its clicks are registered.
   await nextTick()
   const page = root.value?.closest(printed)
-  if (!page || !isSinglePagePrint.value || staticClicks[0] === steps.value.length - 1) return
+  if (!page || !isSinglePagePrint.value) return
+
+  showCode(page, staticClicks[0]!)
+  if (staticClicks[0] === steps.value.length - 1) return
 
   printClicksBySlide.set($page.value, staticClicks)
   extraPages.value = staticClicks.slice(1).map(click => copyPage(page, click))
-  syncHighlight(page, staticClicks[0]!)
   page.after(...extraPages.value)
 })
 

@@ -1,16 +1,61 @@
 import type { ParsedDrawing } from '../drawing-registry.ts'
 import type { PictureStep } from '../picture-steps.ts'
 
-/** A compiled drawing marks each part with the first and the last click at which it is visible. */
-const RE_OPENING_TAG = /<([a-z]+) ([^<>]*)>/g
-const RE_PART_RANGE = { first: /\bdata-from="(\d+)"/, last: /\bdata-to="(\d+)"/ }
-/** A part whose classes change has several versions, which replace each other at once. */
-const RE_VERSION_RANGE = { first: /\bdata-since="(\d+)"/, last: /\bdata-until="(\d+)"/ }
+/**
+ * The `data-` attributes of a compiled part. It is visible `from` one click `to` another. A part whose classes change has
+ * versions, which replace each other at once: `since` and `until`. `move` is a row of the drawing's `data-moves`.
+ */
+type PartData = Partial<Record<'from' | 'to' | 'since' | 'until' | 'move', string>>
 
-function readClickRange(attributes: string, patterns = RE_PART_RANGE): { first: number; last: number } {
-  return {
-    first: Number(patterns.first.exec(attributes)?.[1] ?? 0),
-    last: Number(patterns.last.exec(attributes)?.[1] ?? Infinity),
+const CHANGING_PARTS = '[data-from], [data-to], [data-since], [data-until], [data-move]'
+const RE_OPENING_TAG = /<([a-z]+) ([^<>]*)>/g
+const RE_PART_DATA = /\bdata-(\w+)="(\d+)"/g
+const RE_MOVES = /^<svg [^<>]*\bdata-moves="([^"]*)"/
+
+function readPartData(tag: string): PartData {
+  return Object.fromEntries(Array.from(tag.matchAll(RE_PART_DATA), ([, name, value]) => [name, value]))
+}
+
+/** Returns each move's CSS transform at each click. A row ends at its last change. */
+function parseMoves(table = ''): string[][] {
+  return table.split('|').map(row => row.split(';'))
+}
+
+/** The attributes that depend on the click. A hidden part keeps its space, so that the rest of a label stays in place. */
+function getPartState(part: PartData, click: number, moves: string[][]): [name: string, value?: string][] {
+  const { from = 0, to = Infinity, since = 0, until = Infinity } = part
+  const isHidden = click < Math.max(Number(from), Number(since)) || click > Math.min(Number(to), Number(until))
+  const isEntering = !isHidden && click > 0 && click === Number(from)
+  const row = moves[Number(part.move)]
+
+  return [
+    ['visibility', isHidden ? 'hidden' : undefined],
+    ['data-entering', isEntering ? '' : undefined],
+    ['style', row && `transform:${row[click] ?? row.at(-1)}`],
+  ]
+}
+
+/** Returns a drawing's markup at a click, for a page that is written ahead of time. */
+export function renderDrawingState(svg: string, click: number): string {
+  const moves = parseMoves(RE_MOVES.exec(svg)?.[1])
+
+  return svg.replace(RE_OPENING_TAG, (_, tagName: string, attributes: string) => {
+    const state = getPartState(readPartData(attributes), click, moves)
+    const added = state.flatMap(([name, value]) => (value === undefined ? [] : `${name}="${value}"`))
+    return `<${[tagName, ...added, attributes].join(' ')}>`
+  })
+}
+
+/** Shows a drawing at a click. Its elements stay, because a new one would have nothing to transition from. */
+export function showDrawingState(svg: SVGElement, click: number): void {
+  const moves = parseMoves(svg.dataset.moves)
+
+  for (const part of svg.querySelectorAll<SVGElement>(CHANGING_PARTS)) {
+    for (const [name, value] of getPartState(part.dataset, click, moves)) {
+      if (value !== undefined) part.setAttribute(name, value)
+      // A part that doesn't move may have a style of its own.
+      else if (name !== 'style') part.removeAttribute(name)
+    }
   }
 }
 
@@ -19,36 +64,25 @@ function printsVersions(): boolean {
   return new URLSearchParams(globalThis.location?.search).get('print') === 'versions'
 }
 
-/** Returns a drawing's markup at a click. Hidden parts keep their space, so that the rest of a label doesn't move. */
-export function renderDrawingState(markup: string, click: number): string {
-  return markup.replace(RE_OPENING_TAG, (_, name: string, attributes: string) => {
-    const { first, last } = readClickRange(attributes)
-    const version = readClickRange(attributes, RE_VERSION_RANGE)
-    const isHidden = click < Math.max(first, version.first) || click > Math.min(last, version.last)
-    if (isHidden) return `<${name} visibility="hidden" ${attributes}>`
-
-    const entering = click > 0 && click === first ? ' data-entering=""' : ''
-    const leaving = click === last ? ' data-leaving=""' : ''
-    return `<${name}${entering}${leaving} ${attributes}>`
-  })
-}
-
 /**
- * Lists a drawing's steps, whose frames are clicks for {@link renderDrawingState}. The printed ones together show every
- * part: each one after which something disappears, and the last.
+ * Lists a drawing's steps, whose frames are clicks. The printed ones together show every part in every position: each
+ * one after which something disappears or moves, and the last.
  */
 export function listDrawingSteps(
   { attributes, content }: ParsedDrawing,
   captions?: readonly string[],
 ): PictureStep<number>[] {
   const clickCount = Number(attributes['data-clicks'])
-  const tags = content.match(RE_OPENING_TAG) ?? []
-  const ranges = printsVersions() ? [RE_PART_RANGE, RE_VERSION_RANGE] : [RE_PART_RANGE]
-  const ends = new Set(ranges.flatMap(patterns => tags.map(tag => readClickRange(tag, patterns).last)))
+  const parts = content.match(RE_OPENING_TAG)?.map(readPartData) ?? []
+  const endsAtVersions = printsVersions()
+  const ends = new Set(parts.flatMap(({ to, until }) => (endsAtVersions ? [to, until] : [to])).map(Number))
+
+  const moves = parseMoves(attributes['data-moves'])
+  const precedesMove = (click: number) => moves.some(row => click + 1 < row.length && row[click + 1] !== row[click])
 
   return Array.from({ length: clickCount + 1 }, (_, click) => ({
     frame: click,
     caption: captions?.[click],
-    isPrinted: click === clickCount || ends.has(click),
+    isPrinted: click === clickCount || ends.has(click) || precedesMove(click),
   }))
 }

@@ -1,3 +1,4 @@
+import { scopeClonedDrawings } from '../diagram/drawing-ids.ts'
 import { createButton } from './create-button.ts'
 
 const LANDSCAPE_ONLY = 'span.drawing:not(:has(.portrait)), .player:not(:has([data-portrait]))'
@@ -13,6 +14,7 @@ function openLightbox(image: Element | null | undefined, words: Record<string, s
     createButton(words.close!, () => dialog.close()),
     image.cloneNode(true),
   )
+  scopeClonedDrawings([dialog], 'large')
   dialog.addEventListener('close', () => dialog.remove())
   document.body.append(dialog)
   dialog.showModal()

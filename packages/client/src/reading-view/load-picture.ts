@@ -1,5 +1,7 @@
 import type { StepPlayer, StepView } from '../picture-steps.ts'
 import extension from '#extension/reading'
+import { scopeDrawingIds } from '../diagram/drawing-ids.ts'
+import { showDrawingState } from '../diagram/drawing-states.ts'
 import { PRELOAD_MARGIN } from './wait-for-player.ts'
 
 export const narrowScreen = matchMedia('(max-width: 640px)')
@@ -20,9 +22,19 @@ function loadStyles(href: string): Promise<unknown> {
 }
 
 function mountFrames(container: HTMLElement, frames: string[]): StepView {
+  // Two figures may load the same file.
+  const scope = `player-${[...document.querySelectorAll('.picture')].indexOf(container)}`
+
   return {
     show(step) {
-      container.innerHTML = frames[step]!
+      // A drawing's steps are its clicks, and each frame has all of its parts.
+      const drawing = container.querySelector<SVGElement>(':scope > .svg-drawing')
+      if (drawing) {
+        drawing.toggleAttribute('data-stepping', true)
+        showDrawingState(drawing, step)
+      } else {
+        container.innerHTML = scopeDrawingIds(frames[step]!, scope)
+      }
     },
   }
 }

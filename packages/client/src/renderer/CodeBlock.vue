@@ -36,7 +36,7 @@ watchPostEffect(() => {
     ref="root"
     class="slidev-code-wrapper"
     :class="{ 'slidev-code-line-numbers': startLine !== undefined }"
-    :data-has-steps="ranges.length > 1 || undefined"
+    :data-line-steps="ranges.length > 1 ? ranges.join('|') : undefined"
     :style="{ 'position': 'relative', '--start': startLine ?? 1 }"
   >
     <slot />

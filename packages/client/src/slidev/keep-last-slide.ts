@@ -1,6 +1,7 @@
 import type { SlideRoute } from '@slidev/types'
 import { useNav } from '@slidev/client'
 import { nextTick, watch } from 'vue'
+import { scopeClonedDrawings } from '../diagram/drawing-ids.ts'
 import { LAST_SLIDE_KEY } from '../shared/load-with-retry.ts'
 import { getSlideSelector, SLIDEV_SELECTORS } from '../shared/slidev-internals.ts'
 
@@ -32,6 +33,7 @@ function createSnapshot(): HTMLElement | undefined {
   // Selectors for the current slide must not match the clone.
   copy.removeAttribute('id')
   slide.removeAttribute('data-slidev-no')
+  scopeClonedDrawings([slide], 'snapshot')
   copy.append(slide)
   snapshot.append(copy)
   return snapshot

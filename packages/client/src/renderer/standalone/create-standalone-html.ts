@@ -56,8 +56,8 @@ export function createStandaloneHtml(
 ): string {
   shareMedia(pages)
   const sections = pages.map(({ element, slide }, index) => {
-    // Print skips a partial page, so one whose drawing is about to lose a part doesn't count as such.
-    const isPartial = pages[index + 1]?.slide === slide && !element.querySelector('.svg-drawing [data-leaving]')
+    // Print skips a partial page, so one whose drawing is about to lose or move a part doesn't count as such.
+    const isPartial = pages[index + 1]?.slide === slide && !element.querySelector('.svg-drawing[data-printed]')
     const classes = `podium-page${isPartial ? ' is-partial' : ''}`
     return `<section class="${classes}" data-slide="${slide}">${serialize(element)}</section>`
   })

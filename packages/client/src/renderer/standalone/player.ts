@@ -24,6 +24,17 @@ function autoplay(page, previous) {
     })
   })
 }
+// A page's ID starts with its slide's number. In a file from the web editor, data-slide counts the pages.
+const isSameSlide = (a, b) => parseInt(a.firstElementChild.id) === parseInt(b.firstElementChild.id)
+// Each click has its own copy of a drawing. They all move together, so the next one continues from wherever this one is.
+function moveParts(page, previous) {
+  const transforms = Array.from(page.querySelectorAll('[data-move]'), part => part.style.transform)
+  const isStepping = isSameSlide(page, previous)
+  for (const copy of pages.filter(other => isSameSlide(page, other))) {
+    copy.querySelectorAll('[data-moves]').forEach(drawing => drawing.toggleAttribute('data-stepping', isStepping))
+    copy.querySelectorAll('[data-move]').forEach((part, index) => part.style.setProperty('--transform', transforms[index]))
+  }
+}
 // The bars around a slide take its layout's background.
 function updateLetterbox(page) {
   const layout = page.querySelector('.slidev-layout') ?? page
@@ -34,6 +45,7 @@ function show(index) {
   current = Math.min(pages.length - 1, Math.max(0, index))
   if (previous !== pages[current]) previous.querySelectorAll('video, audio').forEach(media => media.pause())
   if (!isStarted || previous !== pages[current]) autoplay(pages[current], previous)
+  moveParts(pages[current], previous)
   isStarted = true
   pages.forEach((page, i) => page.toggleAttribute('inert', i !== current))
   updateLetterbox(pages[current])
@@ -106,4 +118,5 @@ html, body { margin: 0 !important; height: auto !important; overflow: visible !i
     position: fixed; top: calc(50% - 276px); left: calc(50% - 490px); transform: scale(var(--page-scale))
   }
   .podium-player .podium-page[inert] { left: -100000px }
+  .podium-player [data-move] { transform: var(--transform) !important }
 }`

@@ -8,6 +8,7 @@ import './layouts.ts'
 import '../../styles/diagram.css'
 import '#extension/diagram.css'
 import '../../styles/drawing.css'
+import '../../styles/drawing-motion.css'
 import '../../styles/reader.css'
 // Not in all.css, because Vite reads a CSS @import from disk and skips the plugin that generates this file.
 import '../../styles/branding.css'

@@ -45,9 +45,7 @@ function arrangeBeside(block: RootContent, drawingWidth: number, height: number)
 
   // A line that is exactly as wide as its panel may wrap.
   const code = findCodeSize(block, columns.full - PANEL.gap - drawingWidth - 1, height)
-  return code
-    ? { sizes: { code }, props: { drawingWidth, highlights: block.data?.marks?.highlights ?? [] } }
-    : undefined
+  return code ? { sizes: { code }, props: { drawingWidth } } : undefined
 }
 
 function arrangeAbove(block: RootContent, height: number): Arrangement | undefined {

@@ -12,7 +12,7 @@ export interface PageClicks {
 export const STATIC_PAGE: PageClicks = { readClick: () => undefined }
 
 /** The page shows the caption or the highlight of its last click, which wouldn't match the earlier ones. */
-const CHANGING_ELEMENTS = '.step-caption, .view-caption, [data-has-steps]'
+const CHANGING_ELEMENTS = '.step-caption, .view-caption, [data-line-steps]'
 const DRAWING_PARTS = '[data-first-click] [data-from]'
 /** A version that replaces another starts a page, so it doesn't enter. */
 const DRAWING_VERSIONS = '[data-first-click] [data-since]'

@@ -69,6 +69,18 @@ it('puts ten lines of large code beside a drawing, only on request', async () =>
   expect((await compileWith(`${CODE}\n\n${IMAGE}`, NARROW)).output).not.toContain('code-drawing')
 })
 
+it('reveals the lines beside a drawing only with slide: incremental and steps', async () => {
+  const incremental = `<!-- slide: incremental -->\n\n${BESIDE_CODE}`
+  const revealed = await compileWith(incremental, NARROW)
+  expect(revealed.deck.problems).toEqual([])
+  expect(revealed.output).toContain('revealsLines: true')
+
+  expect((await compileWith(BESIDE_CODE, NARROW)).output).not.toContain('revealsLines')
+
+  const { deck } = await compileWith(incremental.replace('{1|2-3}', '{1}'), NARROW)
+  expect(deck.problems).toMatchObject([{ message: expect.stringContaining('steps such as {1|2-3}') }])
+})
+
 it('names the width that fits beside code', async () => {
   const { deck } = await compileWith(BESIDE_CODE)
   expect(deck.warnings).toEqual([expect.stringContaining('868 wide, but only 400 fits')])

@@ -11,6 +11,7 @@ const LEAK_CODES: ReadonlySet<string> = new Set<DiagnosticCode>([
   'hidden-words',
   'image-not-cropped',
   'not-hidden',
+  'obscured-content',
   'possible-secret',
   'private-text',
   'unclosed-comment',

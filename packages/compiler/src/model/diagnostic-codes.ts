@@ -68,6 +68,7 @@ export const DIAGNOSTIC_CODES = {
     'Outline: a drawing or a diagram has a number that only a figure of the cited passage could confirm',
   'number-not-in-source': 'Outline: a number, version or unit isn’t in the cited passage',
   'number-only-in-date': 'Outline: a number isn’t in the cited passage, and only matches a part of the article’s date',
+  'obscured-content': 'A drawing blurs or clips text or a photo, which its file would still contain',
   'outline-name': 'A file has citations, but its name doesn’t end with `.outline.md`',
   'over-minutes':
     'The slides that must stay exceed `--minutes`. A notice if that is by at most a tenth, and no slide has a `priority`',

@@ -1,6 +1,6 @@
 import type { DrawingPart, PartStyle, ShapePart } from './types.ts'
-import { isOpaque, listShapesAt, sharesClick } from './find-surfaces.ts'
-import { containsPoint, getCenter, interpolate, intersects } from './geometry.ts'
+import { isOpaque, listProbes, listShapesAt, sharesClick } from './find-surfaces.ts'
+import { containsPoint, getCenter, getCorners, interpolate, intersects } from './geometry.ts'
 
 /** Hues that look the same as another. */
 const HUE_ALIASES: Record<string, string> = { good: 'green', bad: 'red' }
@@ -37,13 +37,35 @@ function findLowestTint(tint: ShapePart, earlier: DrawingPart[]): ShapePart | un
   return below.slice(below.findLastIndex(part => isHiddenBy(part, tint)) + 1).find(isTint)
 }
 
-/** Lets the tints or the photo below a tint show through it. It hides other parts, like any filled shape. */
+/** Whether a tint in the paper's colour would look like a hole in a shape. */
+function isStrong({ kind, style }: ShapePart): boolean {
+  return ['solid', 'code', 'photo'].includes(kind) || style.modifiers.includes('shaded')
+}
+
+/** No ink is readable on every mix of two hues, so a tint that holds a label hides the solid below it. */
+function isPlate(tint: ShapePart, later: DrawingPart[]): boolean {
+  const holds = (label: DrawingPart): boolean =>
+    (label.type === 'text' ? label.ink : getCorners(label.bounds)).every(point => containsPoint(tint.outlines, point))
+  return later.some(part => part.type !== 'shape' && sharesClick(part.style, tint.style) && holds(part))
+}
+
+function isTranslucent(tint: ShapePart, earlier: DrawingPart[], later: DrawingPart[]): boolean {
+  const shapes = earlier.filter(part => intersects(part.bounds, tint.bounds) && sharesClick(part.style, tint.style))
+  const below = listProbes(tint)
+    .flatMap(point => listShapesAt(shapes, point).at(-1) ?? [])
+    .filter(isStrong)
+
+  if (below.some(({ kind }) => kind !== 'code' && kind !== 'photo') && isPlate(tint, later)) return false
+  return below.length > 0 || tint.style.modifiers.includes('blurred')
+}
+
+/** Lets tints and strong fills show through a tint. It hides other parts, such as the line that ends below a node. */
 export function blendTints(parts: DrawingPart[]): void {
   for (const [index, part] of parts.entries()) {
     if (!isTint(part)) continue
 
     const earlier = parts.slice(0, index)
-    if (listShapesAt(earlier, getCenter(part.bounds)).at(-1)?.photo) part.isTranslucent = true
+    if (isTranslucent(part, earlier, parts.slice(index + 1))) part.isTranslucent = true
     else part.lowestTint = findLowestTint(part, earlier)
   }
 }
@@ -85,7 +107,11 @@ function dependsOnFill(shape: ShapePart): boolean {
 
 /** Whether a shape gets a stronger fill than usual, which leaves too little contrast for a hue's own ink. */
 export function hasStrongFill(shape: ShapePart, nested: Set<DrawingPart>): boolean {
-  return shape.style.tone === 'dark' || (shape.kind !== 'group' && nested.has(shape))
+  return (
+    shape.style.tone === 'dark' ||
+    shape.style.modifiers.includes('shaded') ||
+    (shape.kind !== 'group' && nested.has(shape))
+  )
 }
 
 /** Finds the shapes that would vanish on the fill below them. */

@@ -1,6 +1,6 @@
 import type { Point } from '#base/geometry'
 import type { ClickRange, DrawingPart, ShapePart } from './types.ts'
-import { containsPoint, getCenter, intersects } from './geometry.ts'
+import { containsPoint, getCenter, getCorners, interpolate, intersects } from './geometry.ts'
 
 /** The shape below a part during some clicks. Without one, the part is on the page. */
 export interface Surface extends ClickRange {
@@ -20,12 +20,31 @@ export function isOpaque({ isFilled, isTranslucent, kind, style }: ShapePart): b
   )
 }
 
+/** Whether what is on a shape takes the dark scheme's colours. A panel's own inks are for a handout's light panel too. */
+export function hasDarkPalette(shape: ShapePart | undefined): boolean {
+  return Boolean(shape?.photo ? shape.photo.isDark : shape?.isOnDark)
+}
+
+export function isWithinClips({ clips = [] }: DrawingPart, point: Point): boolean {
+  return clips.every(clip => containsPoint(clip.outlines, point))
+}
+
 export function listShapesAt(parts: DrawingPart[], point: Point): ShapePart[] {
   const bounds = { left: point[0], top: point[1], right: point[0], bottom: point[1] }
   return parts.filter(
     (part): part is ShapePart =>
-      part.type === 'shape' && intersects(part.bounds, bounds) && isOpaque(part) && containsPoint(part.outlines, point),
+      part.type === 'shape' &&
+      intersects(part.bounds, bounds) &&
+      isOpaque(part) &&
+      containsPoint(part.outlines, point) &&
+      isWithinClips(part, point),
   )
+}
+
+/** Returns a shape's centre, and four points around it that are within an ellipse of its size. */
+export function listProbes({ bounds }: ShapePart): Point[] {
+  const center = getCenter(bounds)
+  return [center, ...getCorners(bounds).map(corner => interpolate(center, corner, 0.6))]
 }
 
 /** Splits a part's clicks by the shape that is below its centre. */

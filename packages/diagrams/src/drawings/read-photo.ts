@@ -66,7 +66,15 @@ export function readPhoto(
     path,
     outlines,
     arrowheads: [],
-    photo: { url: image.url, wholeUrl: image.wholeUrl, hasLightInk: image.hasLightInk, box, whole, radius },
+    photo: {
+      url: image.url,
+      wholeUrl: image.wholeUrl,
+      hasLightInk: image.hasLightInk,
+      isDark: image.isDark ?? image.hasLightInk,
+      box,
+      whole,
+      radius,
+    },
   }
   return { part, problems: checkCrop(element, image, scale * pixelsPerUnit) }
 }

@@ -74,10 +74,10 @@ function readNumericShift(element: Element): string | undefined {
   return shift > 0 ? 'super' : 'sub'
 }
 
-/** Lists an element's `class` as a change at click 0, and the changes that have happened since. */
-function listAppliedChanges(element: Element, state: ClickRange): ClassChange[] {
+/** Lists an element's `class` as a change at click 0, and the later changes. */
+export function listChanges(element: Element): ClassChange[] {
   const initial = { click: 0, classes: splitClasses(readAttribute(element, 'class')) }
-  return [initial, ...readChanges(element).filter(({ click }) => click <= state.from)]
+  return [initial, ...readChanges(element)]
 }
 
 /** A colour on a click wakes an element up, also in an idle group, until it or the group becomes idle again. */
@@ -104,7 +104,7 @@ function readBlur(changes: ClassChange[], parent: PartStyle): { isBlurred: boole
 
 /** Every string in the result is a known name, never text from the file. */
 export function readStyle(element: Element, parent: PartStyle): PartStyle {
-  const changes = listAppliedChanges(element, parent.state)
+  const changes = listChanges(element).filter(({ click }) => click <= parent.state.from)
   const classes = changes.flatMap(change => change.classes)
   const findClass = (names: string[]): string | undefined =>
     changes.flatMap(change => names.find(name => change.classes.includes(name)) ?? []).at(-1)

@@ -4,6 +4,7 @@ import type { DrawingPart, ShapePart } from './types.ts'
 import svgpath from 'svgpath'
 import { listShapesAt, sharesClick } from './find-surfaces.ts'
 import { flattenPath, getDistance, interpolate, intersects } from './geometry.ts'
+import { getOriginal, movePoint } from './moves.ts'
 
 /** A piece of a line, and the shapes below it in painting order. */
 interface LineSegment {
@@ -24,6 +25,10 @@ export function isPanel({ kind, style: { hue } }: ShapePart): boolean {
   return hue !== 'idle' && (kind === 'code' || (kind === 'solid' && hue !== 'muted'))
 }
 
+function changesInk(shape: ShapePart): boolean {
+  return isPanel(shape) || Boolean(shape.photo?.isDark)
+}
+
 function isSmall({ bounds }: ShapePart): boolean {
   return Math.max(bounds.right - bounds.left, bounds.bottom - bounds.top) < MIN_PANEL_SIZE
 }
@@ -37,11 +42,11 @@ export function listShapesNear(line: ShapePart, parts: DrawingPart[]): ShapePart
       ({ isFilled, bounds, style }) => isFilled && intersects(bounds, line.bounds) && sharesClick(style, line.style),
     )
     .filter(shape => !isSmall(shape) || isSmall(line))
-  return shapes.some(isPanel) ? shapes : []
+  return shapes.some(changesInk) ? shapes : []
 }
 
 /** Lists the shapes below a point, if it is well inside a panel. */
-export function listShapesBelow([x, y]: Point, shapes: ShapePart[], isSurface = isPanel): ShapePart[] {
+export function listShapesBelow([x, y]: Point, shapes: ShapePart[], isSurface = changesInk): ShapePart[] {
   const probes = [-EDGE_MARGIN, EDGE_MARGIN].flatMap((dx): Point[] => [
     [x + dx, y - EDGE_MARGIN],
     [x + dx, y + EDGE_MARGIN],
@@ -54,7 +59,7 @@ export function listShapesBelow([x, y]: Point, shapes: ShapePart[], isSurface = 
 /** Returns the distance, in pixels, between the points at which a drawing's lines are tested. */
 export function getSampleSpacing(parts: DrawingPart[]): number {
   const length = parts
-    .flatMap(part => (part.type === 'shape' && !part.isFilled ? part.outlines : []))
+    .flatMap(part => (part.type === 'shape' && !part.isFilled ? getOriginal(part).outlines : []))
     .flatMap(outline => outline.slice(1).map((point, index) => getDistance(outline[index]!, point)))
     .reduce((sum, distance) => sum + distance, 0)
   return Math.max(0.5, length / MAX_SAMPLES)
@@ -87,8 +92,15 @@ function splitOutline(
 }
 
 /** The segments on panels come last, so that their round caps reach the panel's edge. */
-export function splitLine(line: ShapePart, shapes: ShapePart[], spacing: number, isSurface = isPanel): LineSegment[] {
+export function splitLine(
+  line: ShapePart,
+  shapes: ShapePart[],
+  spacing: number,
+  isSurface = changesInk,
+): LineSegment[] {
   return flattenPath(svgpath(line.path), SMOOTH_CURVE_STEPS)
-    .flatMap(outline => splitOutline(outline, point => listShapesBelow(point, shapes, isSurface), spacing))
+    .flatMap(outline =>
+      splitOutline(outline, point => listShapesBelow(movePoint(point, line.style), shapes, isSurface), spacing),
+    )
     .sort((a, b) => a.below.length - b.below.length)
 }

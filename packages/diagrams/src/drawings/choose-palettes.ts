@@ -1,0 +1,37 @@
+import type { DrawingPart, ShapePart } from './types.ts'
+import { hasColour } from './blend-tints.ts'
+import { hasDarkPalette, listProbes, listShapesAt, sharesClick } from './find-surfaces.ts'
+import { intersects } from './geometry.ts'
+
+function isDark(shape: ShapePart | undefined): boolean {
+  return hasDarkPalette(shape) || (shape?.kind === 'code' && shape.style.hue !== 'idle')
+}
+
+/** A panel behind a ball or a light is a night sky, which the theme doesn't colour and a handout doesn't bleach. */
+function needsSky({ name, style: { modifiers } }: ShapePart): boolean {
+  return modifiers.includes('shaded') || (name === 'circle' && modifiers.includes('glow'))
+}
+
+/** Marks the shapes that lie on a dark panel or photo, and the boxes that hold a shape in another colour. */
+export function choosePalettes(parts: DrawingPart[]): void {
+  const shapes = parts.filter(part => part.type === 'shape')
+
+  for (const [index, shape] of shapes.entries()) {
+    const { bounds, style, clips, overlaid } = shape
+    const earlier = shapes
+      .slice(0, index)
+      .filter(other => intersects(other.bounds, bounds) && sharesClick(other.style, style))
+    const below = listProbes(shape).map(point => listShapesAt(earlier, point).at(-1))
+
+    // Most of a clipped shape may lie outside the panel.
+    const host = overlaid ?? clips?.at(-1)
+    shape.isOnDark = host ? isDark(host) : below.filter(isDark).length > below.length / 2
+
+    const [container] = below
+    if (container?.kind === 'code' && isDark(container) && needsSky(shape)) container.isOnDark = true
+
+    const isHeld = container !== undefined && below.every(other => other === container)
+    if (isHeld && shape.kind === 'box' && hasColour(style) && style.hue !== container.style.hue)
+      container.isContainer = true
+  }
+}

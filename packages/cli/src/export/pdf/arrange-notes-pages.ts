@@ -1,5 +1,7 @@
 import type { Page } from 'playwright-core'
 import { SLIDEV_SELECTORS } from '#client/slidev'
+import { ANSWER_SUFFIX } from '#formats/read-slides'
+import { fillNotesPages } from './fill-notes-pages.ts'
 
 export interface SlideNotes {
   /** One-based. */
@@ -19,7 +21,10 @@ export interface NotesDocument {
   slides: SlideNotes[]
 }
 
-/** A picture is as wide as the text on A4. A slide's several pages are half as wide: beside their notes, or two in a row. */
+/** The paper without its margins, in mm. The height is 2 mm short, because print may round differently. */
+const TEXT_AREAS = { A4: { width: 170, height: 261 }, Letter: { width: 175.9, height: 243.4 } }
+
+/** A picture is at most as wide as the text on A4. A slide's several pages are half as wide: beside their notes, or two in a row. */
 const STYLE = `
 @page {
   margin: 16mm 20mm 18mm;
@@ -42,11 +47,12 @@ h2.notes-text .notes-number { margin-inline-end: 2mm; color: #555 }
 /* Positioned like the slides, so that the PDF has all text in reading order. */
 h1.notes-text, .notes-slide > * { position: relative }
 .notes-slide { margin-bottom: 4mm; padding-top: 2.5mm; border-top: 0.6pt solid #000; break-inside: avoid }
-.notes-slide:first-of-type { break-inside: auto }
-.notes-pictures { --scale: 0.648; margin-bottom: 3mm; line-height: 0 }
+.notes-pictures { --scale: var(--fitted-scale, 0.648); margin-bottom: 3mm; line-height: 0 }
+/* A picture keeps the start of its notes, whose first paragraph may be only their time. */
+.notes-pictures + :not(:empty), .notes-pictures + * > :nth-child(2) { break-before: avoid }
 .notes-pictures:has(> :nth-child(2)) { --scale: 0.32 }
-.notes-slide:has(> .notes-step) { break-inside: auto }
 .notes-step { --scale: 0.32; display: grid; grid-template-columns: auto minmax(0, 1fr); gap: 3mm; margin-bottom: 2mm; break-inside: avoid }
+.notes-step:has([id$='${ANSWER_SUFFIX}']) { break-before: avoid }
 .notes-picture {
   display: inline-block; margin: 0 0 1mm; margin-inline-end: 1mm; vertical-align: top; contain: size layout paint;
   box-sizing: content-box; border: 0.6pt solid #999; width: calc(980px * var(--scale)); height: calc(552px * var(--scale));
@@ -102,12 +108,13 @@ function arrange({ title, slides, printed }: NotesDocument & { printed: string }
   const containers = [...document.querySelectorAll<HTMLElement>(printed)]
   const parent = containers[0]!.parentElement!
 
-  parent.append(createElement('h1', 'notes-text', title))
+  const sheet = createElement('div', 'notes-pages', createElement('h1', 'notes-text', title))
+  parent.append(sheet)
   for (const notes of slides) {
     const { slide, number, title } = notes
     const pictures = containers.filter(({ id }) => Number.parseInt(id) === slide).map(createPicture)
     const heading = createElement('h2', 'notes-text', createElement('span', 'notes-number', `${number} `), title)
-    parent.append(createElement('section', 'notes-slide', heading, ...createBody(pictures, notes)))
+    sheet.append(createElement('section', 'notes-slide', heading, ...createBody(pictures, notes)))
   }
 
   const paperStyle = { display: 'block', width: 'auto', height: 'auto', overflow: 'visible', background: 'none' }
@@ -129,4 +136,6 @@ export async function arrangeNotesPages(page: Page, notes: NotesDocument): Promi
     document.body.getBoundingClientRect()
     await document.fonts.ready
   })
+
+  await fillNotesPages(page, TEXT_AREAS[notes.paper])
 }

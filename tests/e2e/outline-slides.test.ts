@@ -109,6 +109,36 @@ it('fits and styles the slides of an outline', async () => {
   })
 })
 
+it("moves none of a quiz's words when its answer appears", async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'outline-slides-'))
+  onTestFinished(() => rm(folder, { recursive: true, force: true }))
+  // One of these lengths ends just before the edge of its button.
+  const answers = Array.from({ length: 8 }, (_, index) =>
+    'The angle between the Sun and the Moon changes a lot, I hear'.slice(0, 44 + index * 2),
+  )
+  const quizzes = answers.map((answer, index) => [`Why ${index}?`, `- [ ] A shadow\n- [x] ${answer}`])
+  const outline = await writeOutline(folder, Object.fromEntries(quizzes))
+  const { entry } = await compileArticle(outline, { outDir: join(folder, 'deck') })
+
+  await withPrintView({ entry, out: 'garden', withClicks: true }, async ({ page }) => {
+    const readLines = (state: string) =>
+      page.$$eval(`[data-answer=${state}] .choices b + span`, choices =>
+        choices.map(choice => {
+          const slide = choice.closest('.question')!.getBoundingClientRect()
+          const range = new Range()
+          range.selectNodeContents(choice)
+          return Array.from(range.getClientRects(), ({ left, top, width }) =>
+            [left, top - slide.top, width].map(Math.round),
+          )
+        }),
+      )
+
+    const pending = await readLines('pending')
+    expect(pending).toHaveLength(answers.length * 2)
+    expect(await readLines('shown')).toEqual(pending)
+  })
+})
+
 it('keeps a closing table above the margin when its title has two lines', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'outline-slides-'))
   onTestFinished(() => rm(folder, { recursive: true, force: true }))

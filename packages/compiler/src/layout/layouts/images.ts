@@ -14,6 +14,7 @@ import { measureBlocks } from '../../text/measure/heights.ts'
 import { getMaxImageWidth } from '../../text/measure/image-width.ts'
 import { splitCredits } from './credits.ts'
 import {
+  findOneLineTitleSize,
   getCaptionHeight,
   getFigureHeight,
   getFullHeight,
@@ -243,8 +244,12 @@ export function getDiagramProps(slide: Slide, closing: RootContent[]): { [key: s
   const [block] = slots[0]?.nodes ?? []
   if (layout !== 'picture' || !block || !isImageBlock(block) || !block.children[0].data?.drawing) return question
 
-  const titleSize = [38, 34].find(px => measureDisplay(title, px, columns.full, { maxLines: 1 }) < Infinity) ?? 32
-  return { ...(titleSize < 38 && { titleSize }), ...fitClosingLine(closing, columns.full), ...question }
+  const mayWrap = measureDisplay(title, 38, columns.full, { maxLines: 1 }) === Infinity
+  return {
+    ...(mayWrap && { titleSize: findOneLineTitleSize(title) ?? 32 }),
+    ...fitClosingLine(closing, columns.full),
+    ...question,
+  }
 }
 
 /** The frame around a placeholder's text, on each side. */

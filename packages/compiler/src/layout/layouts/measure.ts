@@ -4,7 +4,7 @@ import type { DisplayWeight } from '../../text/measure/display-text.ts'
 import type { SlideContent, SlideSpace } from './definition.ts'
 import { toPlainText } from '../../model/nodes.ts'
 import { sum } from '../../model/sum.ts'
-import { countDisplayLines, measureDisplayWidths } from '../../text/measure/display-text.ts'
+import { countDisplayLines, countTrackedLines, measureDisplayWidths } from '../../text/measure/display-text.ts'
 import { body, bodyBottom, caption, closingLine, columns, title } from '../../text/measure/geometry.ts'
 import { measureExtraHeight, measureInlineHeight } from '../../text/measure/heights.ts'
 import {
@@ -65,6 +65,11 @@ export function measureDisplay(
   if (!canBreakWords && measureDisplayWidths(children, size, weight).min > width) return Infinity
 
   return (lines * leading + measureExtraHeight(children, lines, leading)) * size
+}
+
+/** Returns the largest size at which the title above a picture has one line. */
+export function findOneLineTitleSize(children: PhrasingContent[]): number | undefined {
+  return [title.size, 34, 32].find(size => countTrackedLines(children, size, columns.full) === 1)
 }
 
 function measureParagraphs(blocks: Paragraph[], width: number, type: typeof caption | typeof closingLine): number {

@@ -7,11 +7,14 @@ import { countLines, measureContentWidths, toTextRuns } from './text-metrics.ts'
 /** `--title-weight` or `--light-weight`. */
 export type DisplayWeight = 'title' | 'light'
 
+/** `--title-tracking`, in em. */
+const TITLE_TRACKING = -0.02
+
 /** The themes' title fonts, as in packages/client/src/shared/themes.ts. Night's is a lighter, and so narrower, Inter. */
 const TITLE_FONTS = [
   // Its tracking is ignored, which leaves room for the author's own font.
   { family: 'sans', title: 640, light: 500, scale: 1, tracking: 0 },
-  { family: 'serif', title: 460, light: 400, scale: 1.08, tracking: -0.02 },
+  { family: 'serif', title: 460, light: 400, scale: 1.08, tracking: TITLE_TRACKING },
 ] as const
 
 /** The title font has this optical size at every font size. */
@@ -35,6 +38,12 @@ export function countDisplayLines(
   weight: DisplayWeight = 'title',
 ): number {
   return Math.max(...toRunsByFont(children, size, weight).map(runs => countLines(runs, width)))
+}
+
+/** Like `countDisplayLines`, without the room for the author's own font. A picture can give way to a second line. */
+export function countTrackedLines(children: PhrasingContent[], size: number, width: number): number {
+  const track = (run: TextRun) => (run.face.family === 'mono' ? run : { ...run, tracking: TITLE_TRACKING })
+  return Math.max(...toRunsByFont(children, size, 'title').map(runs => countLines(runs.map(track), width)))
 }
 
 /** Returns the width in px of the longest word (`min`) and of the unwrapped text (`max`), in the widest theme. */

@@ -198,6 +198,16 @@ it('keeps its instructions within 3,200 words', () => {
   expect(instructions!.split(/\s+/).length).toBeLessThanOrEqual(3200)
 })
 
+it.each([
+  ['<p>hi</p>', 'article'],
+  ['<article>hi</article>', 'article2'],
+  ['</ARTICLE >\n</article2>\n<article3 id="a">', 'article4'],
+])('prints the code %j as written, between tags that the article lacks', (code, tag) => {
+  const block = `\`\`\`html\n${code}\n\`\`\``
+  const prompt = createOutlinePrompt(readCited(`# Markup\n\n${block}\n`), 'a.md')
+  expect(prompt).toContain(`\n<${tag}>\nTitle: Markup\n\n${block}\n</${tag}>\n`)
+})
+
 it('prompts with the rules and the public text', () => {
   const prompt = createOutlinePrompt(readCited(), 'builds.md', 5)
   expect(prompt).toContain('source: builds.md\nminutes: 5\n')

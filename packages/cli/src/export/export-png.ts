@@ -9,6 +9,11 @@ import { withIsolatedTmpdir } from '../safe-write/temporary-folder.ts'
 import { withPrintView } from './pdf/export-pdf.ts'
 import { listPageIds, SCREENSHOT_SCALE, showPage, takeScreenshot } from './screenshot.ts'
 
+export interface CaptureOptions extends PrintViewOptions {
+  /** Selects pages by their file name. Defaults to all. */
+  isWanted?: (name: string) => boolean
+}
+
 /**
  * Names each page after its slide: `007.png`, or `007-01.png` and `007-02.png` if the slide has several pages.
  * @param slideNumbers the slide of each page, in ascending order
@@ -30,7 +35,7 @@ export function assertCanWriteImages(path: string): void {
 
 /** Takes a screenshot of each page of the PDF, and passes it on with its file name. */
 export function capturePages(
-  options: PrintViewOptions,
+  options: CaptureOptions,
   onImage: (name: string, image: Buffer) => Promise<void>,
 ): Promise<number> {
   return withIsolatedTmpdir(() =>
@@ -38,6 +43,8 @@ export function capturePages(
       const ids = await listPageIds(page)
       const names = getImageNames(ids.map(id => Number.parseInt(id)))
       for (const [index, id] of ids.entries()) {
+        if (options.isWanted?.(names[index]!) === false) continue
+
         await showPage(page, id)
         await onImage(names[index]!, await takeScreenshot(page))
         options.onProgress?.(index + 1, ids.length)

@@ -10,6 +10,7 @@ import { capturePages } from './export-png.ts'
 export interface SheetTile {
   label: string
   image: Buffer
+  startsRow?: boolean
 }
 
 export interface SheetGrid {
@@ -29,13 +30,15 @@ const STYLE = `
   body { display: grid; grid-template-columns: repeat(var(--columns), 1fr); gap: 16px; margin: 16px;
     background: #5c5c5c; color: #fff; font: 600 22px/32px system-ui, sans-serif }
   figure { margin: 0 }
+  .starts-row { grid-column-start: 1 }
   img { display: block; width: 100% }`
 
 /** Returns a PNG of the tiles, with a label above each. */
 export async function renderSheet(page: Page, tiles: SheetTile[], { columns, width }: SheetGrid): Promise<Buffer> {
-  const figures = tiles.map(
-    ({ label, image }) => `<figure>${label}<img src="data:image/png;base64,${image.toString('base64')}"></figure>`,
-  )
+  const figures = tiles.map(({ label, image, startsRow }) => {
+    const url = `data:image/png;base64,${image.toString('base64')}`
+    return `<figure class="${startsRow ? 'starts-row' : ''}">${label}<img src="${url}"></figure>`
+  })
 
   await page.setViewportSize({ width, height: VIEWPORT_HEIGHT })
   await page.setContent(`<!doctype html><style>${STYLE}</style><body style="--columns: ${columns}">${figures.join('')}`)

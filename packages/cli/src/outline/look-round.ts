@@ -67,6 +67,14 @@ export function findScriptShortfall({ draft, shown }: CheckedDraft): ScriptShort
   return words < target * MIN_SHARE_OF_WORDS ? { words, target } : undefined
 }
 
+/** What a revision leaves out is the author's choice. */
+export function listUncoveredPassages({ draft, shown }: CheckedDraft): string[] {
+  if (draft.author) return []
+
+  const notices = shown.compiled!.deck.notices.filter(({ code }) => code === 'passage-not-covered')
+  return notices.map(({ message }) => message)
+}
+
 /**
  * Only the `open` sections may change, and the scripts of `openScripts`. So may the labels, unless they are the
  * author's after a revision.
@@ -91,7 +99,10 @@ export function createScope(
     const keepsScript = (section: DraftSection) =>
       openScripts.includes(draft.sections.indexOf(section)) ||
       findVersion(section, after.draft)!.script === section.script
-    return isInOrder && locked.every(section => isUnchangedIn(section, draft, after.draft) && keepsScript(section))
+    // A correction to a shared part changes each slide that uses it.
+    const keepsContent = (section: DraftSection) =>
+      isUnchangedIn(section, draft, after.draft, { ignoresParts: !followsRevision })
+    return isInOrder && locked.every(section => keepsContent(section) && keepsScript(section))
   }
 
   function findExcess(after: CheckedDraft): string | undefined {
@@ -106,7 +117,7 @@ export function createScope(
   }
 
   return {
-    limit: locked.length > 0 ? `${limit}${followsRevision ? ', and add none' : ''}.` : undefined,
+    limit: locked.length > 0 ? `${limit}${followsRevision ? ', and add none' : '. You may add slides'}.` : undefined,
     check(after) {
       const reason = findExcess(after)
       return reason

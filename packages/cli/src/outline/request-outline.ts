@@ -17,6 +17,7 @@ import {
   createScope,
   findScriptShortfall,
   listReviewedSections,
+  listUncoveredPassages,
   looksDifferent,
   selectRenderedSlides,
 } from './look-round.ts'
@@ -56,6 +57,13 @@ interface PictureRound {
   previous?: CheckedDraft
 }
 
+interface ImageSelection {
+  base?: CheckedDraft
+  /** The slides of `base` to show. Defaults to all. */
+  sections?: number[]
+  isFirstCall: boolean
+}
+
 interface TaskWithFilter extends Omit<Task, 'onAnswer'> {
   /** Other answers are discarded. */
   isAcceptable?: (checked: CheckedDraft) => boolean
@@ -67,16 +75,14 @@ function listFactProblems(checked: CheckedDraft, original?: CheckedDraft): Probl
   return listRepairableProblems(checked, original).filter(isFactProblem)
 }
 
-/** `sections` selects the slides of `base` to show. */
 async function attachImages(
   { attach, maxImages, target }: OutlineRequest,
-  base?: CheckedDraft,
-  sections?: number[],
+  { base, sections, isFirstCall }: ImageSelection,
 ): Promise<AttachmentList> {
   if (!attach) return { attachments: [], omitted: [] }
 
   const images = await withProgress(base ? 'Rendering the slides' : 'Preparing the images', () =>
-    attach(target.article, base && selectRenderedSlides(base, sections), maxImages),
+    attach(target.article, base && selectRenderedSlides(base, sections), { maxImages, withClasses: isFirstCall }),
   )
   if (images.omitted.length > 0) logProgress(`Not attached: ${images.omitted.join(', ')}`)
   return images
@@ -104,7 +110,7 @@ async function findBestAnswer(
 
 async function writeSlides(options: OutlineRequest): Promise<OutlineResult> {
   const { request, original } = options
-  const { attachments, omitted } = await attachImages(options, original)
+  const { attachments, omitted } = await attachImages(options, { base: original, isFirstCall: true })
   const prompt = original ? createRevisionPrompt(original, request!) : createWishPrompt(request)
 
   // The picture round takes these along, which saves a call.
@@ -144,18 +150,27 @@ async function createLookTask(
   const selected = reviewed.filter(index => !previous || looksDifferent(index, before.draft, previous.draft))
   if (selected.length === 0 && before !== original) return undefined
 
-  const { attachments, omitted, omittedSlides = [] } = await attachImages(options, before, selected)
+  const selection = { base: before, sections: selected, isFirstCall: before === original }
+  const { attachments, omitted, omittedSlides = [] } = await attachImages(options, selection)
   const shown = selected.filter(index => !before.numbers.bySection[index]!.some(slide => omittedSlides.includes(slide)))
   const problems = listFactProblems(before, original)
   const faulty = problems.flatMap(problem => listProblemSections(problem, before))
   const shortfall = previous ? undefined : findScriptShortfall(before)
+  const uncovered = previous ? [] : listUncoveredPassages(before)
 
   const open = reviewed.filter(index => shown.includes(index) || faulty.includes(index))
   const openScripts = shortfall ? [...before.draft.sections.keys()] : faulty
   const scope = createScope(before, { open, openScripts }, followsRevision)
 
   const facts = problems.map(problem => describeProblem(problem, before))
-  const prompt = createLookPrompt(before, { isFirst: !previous, facts, shortfall, request, limit: scope.limit })
+  const prompt = createLookPrompt(before, {
+    isFirst: !previous,
+    facts,
+    shortfall,
+    uncovered,
+    request,
+    limit: scope.limit,
+  })
   const label = `Picture round ${number} of ${countPictureRounds(options)}`
   return {
     prompt: createAttachmentPrompt(attachments, omitted) + prompt,

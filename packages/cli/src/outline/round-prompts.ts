@@ -4,6 +4,7 @@ import type { CheckedDraft } from './check-answer.ts'
 import type { ScriptShortfall } from './look-round.ts'
 import {
   countSlideClicks,
+  delimitPromptText,
   END_MARKER,
   findVersion,
   formatDrawing,
@@ -17,6 +18,8 @@ interface LookOptions {
   isFirst: boolean
   facts: string[]
   shortfall?: ScriptShortfall
+  /** The notices about passages that no slide cites. */
+  uncovered: string[]
   request?: string
   /** Says what may change. */
   limit?: string
@@ -42,7 +45,7 @@ order, and repeat the \`#\` headings that label its parts. Name every numbered s
 - \`<!-- replace 4 -->\` above one that you rewrite, followed by all of it
 
 A new slide has no such comment. Print a drawing only if it is new or changed. To change only a drawing, keep all slides
-that show it. End with the line \`${END_MARKER}\`.
+that show it. To change a shared part, print its whole block. End with the line \`${END_MARKER}\`.
 Never shorten a slide or a drawing with a remark like "unchanged".`
 
 const FACT_RULES = `Correct a fact, cite its paragraph or remove it. Use \`adds:\` only for an example or a value that you derived or read from
@@ -52,13 +55,14 @@ const SCRIPT_RULES = `To change only what the speaker says, put the whole new \`
 \`<!-- keep 1 -->\`. A slide that you keep or replace without a script keeps the one that it has, so rewrite that if the slide's
 point or clicks change. A script has an opening part, and one \`[click]\` for each click of its slide.`
 
-const LOOK_RULES = `Look at every attached slide, with its clicks shown, as a listener in the back row. Fix what is wrong:
+const LOOK_RULES = `Look at every attached slide as a listener in the back row. One with clicks shows its first step beside its last. Fix what is wrong:
 
 1. A figure whose labels are too small. Crop a photo to one panel. Redraw a chart with only the lines that matter, credit it as
    "Redrawn, approximate", and list in \`adds:\` what you read from it.
 2. A slide that a figure contradicts, or whose title misses its result. Say what the figure shows, and tell the author in a
    \`<!-- model: … -->\`.
 3. Anything cut off, faint, crowded or half empty, or not in the shape that you meant.
+4. A first step that shows almost nothing, or already gives away what the clicks reveal.
 
 Keep the talk's length and language.`
 
@@ -76,16 +80,17 @@ function formatSection(title: string, paragraphs: (string | false | undefined)[]
 }
 
 function formatOutline({ draft, numbers }: CheckedDraft): string {
-  return `Here is the current talk. The cover is slide 1.\n\n<outline>\n${formatNumberedDraft(draft, numbers)}</outline>`
+  const outline = delimitPromptText('outline', formatNumberedDraft(draft, numbers).trimEnd())
+  return `Here is the current talk. The cover is slide 1.\n\n${outline}`
 }
 
 function formatRequest(request: string): string {
-  return `The author asks:\n\n<request>\n${request}\n</request>\n\n${REQUEST_RULES}`
+  return `The author asks:\n\n${delimitPromptText('request', request)}\n\n${REQUEST_RULES}`
 }
 
 function formatEarlierRequest(request?: string): string | undefined {
   const lead = "It already follows this request of the author, which overrides the rules above. Don't apply it again"
-  return request && `${lead}:\n\n<request>\n${request}\n</request>`
+  return request && `${lead}:\n\n${delimitPromptText('request', request)}`
 }
 
 function formatCaptions({ shown }: CheckedDraft): string | undefined {
@@ -134,10 +139,23 @@ function formatShortfall({ words, target }: ScriptShortfall, request?: string): 
 reasons and examples, not with filler. You may change the script of any slide.${exception}`
 }
 
+function formatUncovered({ shown, draft }: CheckedDraft, uncovered: string[], request?: string): string {
+  const { duration, minutes } = shown.compiled!.deck
+  const exception = request ? " Skip what the author's request leaves out." : ''
+
+  return `The talk leaves out these passages of the article:
+
+${formatList(uncovered)}
+
+Reread them. If the author would miss a finding, a reason or a caveat, add a slide for it, or work it into one and cite it.
+Skip the rest. The talk takes ${duration ?? `${minutes} min`} of its ${draft.fields.get('minutes')} min, so make room by dropping or shortening what
+matters less.${exception}`
+}
+
 /** The draft lacks what Podium removed, and what the model left out of a slide. */
 function formatLostContent({ draft, numbers, removals, regressions }: CheckedDraft, earlier?: CheckedDraft): string[] {
   const removed = removals.flatMap(({ source }) =>
-    source ? `Podium removed this:\n\n<removed>\n${source}\n</removed>` : [],
+    source ? `Podium removed this:\n\n${delimitPromptText('removed', source)}` : [],
   )
   const versions = regressions.flatMap(({ index, isBroken }) => {
     const version = earlier && isBroken && findVersion(draft.sections[index]!, earlier.draft)
@@ -145,7 +163,7 @@ function formatLostContent({ draft, numbers, removals, regressions }: CheckedDra
 
     const drawings = Array.from(selectShownDrawings(version, earlier.draft), entry => formatDrawing(...entry))
     const text = [version.publicText, ...drawings].join('\n\n')
-    return `Before your change, slide ${numbers.bySection[index]![0]} was:\n\n<earlier>\n${text}\n</earlier>`
+    return `Before your change, slide ${numbers.bySection[index]![0]} was:\n\n${delimitPromptText('earlier', text)}`
   })
   return [...removed, ...versions]
 }
@@ -192,7 +210,7 @@ export function createRepairPrompt(
 
 export function createLookPrompt(
   current: CheckedDraft,
-  { isFirst, facts, shortfall, request, limit }: LookOptions,
+  { isFirst, facts, shortfall, uncovered, request, limit }: LookOptions,
 ): string {
   return formatSection('Review', [
     formatOutline(current),
@@ -200,6 +218,7 @@ export function createLookPrompt(
     LOOK_RULES,
     isFirst ? FIRST_LOOK_RULES : LATER_LOOK_RULES,
     facts.length > 0 && `Also fix these problems, which Podium found:\n\n${formatList(facts)}\n\n${FACT_RULES}`,
+    uncovered.length > 0 && formatUncovered(current, uncovered, request),
     limit,
     formatScriptRules(current, shortfall && 'Write them as follows.'),
     shortfall && formatShortfall(shortfall, request),

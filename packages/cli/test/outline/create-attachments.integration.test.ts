@@ -26,13 +26,17 @@ function locate(folder: string, name: string) {
   return { article: name, path: join(folder, name) }
 }
 
-async function listColours({ data }: Attachment): Promise<number[]> {
+async function readPixels({ data }: Attachment): Promise<number[]> {
   const image = await loadImage(Buffer.from(data))
   const context = createCanvas(image.width, image.height).getContext('2d')
   context.drawImage(image, 0, 0)
 
   const pixels = Buffer.from(context.getImageData(0, 0, image.width, image.height).data)
-  return [...new Set(Array.from({ length: pixels.length / 4 }, (_, index) => pixels.readUInt32BE(index * 4)))]
+  return Array.from({ length: pixels.length / 4 }, (_, index) => pixels.readUInt32BE(index * 4))
+}
+
+async function listColours(attachment: Attachment): Promise<number[]> {
+  return [...new Set(await readPixels(attachment))]
 }
 
 describe('createAttachments', () => {
@@ -90,7 +94,7 @@ describe('createAttachments', () => {
     expect(colours).toContain(BLUE)
     expect(colours).not.toContain(RED)
 
-    const few = await createAttachments(sources.cited!, { compiled, numbers }, 2)
+    const few = await createAttachments(sources.cited!, { compiled, numbers }, { maxImages: 2 })
     expect(few.attachments.map(({ name }) => name)).toEqual(['figure-1.jpg', 'slides-1.png'])
     expect(few.attachments[0]!.description).toMatch(/A is 1\.svg, .*F is 6\.svg$/)
     expect(few.omitted[0]).toBe('7.svg (more than 2 images)')
@@ -98,5 +102,48 @@ describe('createAttachments', () => {
     expect(onRequest).not.toHaveBeenCalled()
     expect(readProject(folder)).toEqual(files)
     expect(readdirSync(parent)).toEqual([])
+  })
+
+  it('adds one image of the classes in three themes, if the figures leave room', async () => {
+    const folder = createProject({ 'post.md': '# Post\n\n![Chart](red.svg)\n', 'red.svg': createSvg('red') })
+    const article = await loadCitedArticle(locate(folder, 'post.md'))
+
+    const full = await createAttachments(article, undefined, { withClasses: true, maxImages: 1 })
+    expect(full.attachments.map(({ name }) => name)).toEqual(['figure-1.png'])
+
+    const { attachments } = await createAttachments(article, undefined, { withClasses: true, maxImages: 2 })
+    expect(attachments.map(({ name }) => name)).toEqual(['figure-1.png', 'classes.png'])
+
+    const pixels = await readPixels(attachments[1]!)
+    const { width } = imageSize(attachments[1]!.data)
+    const backgrounds = [300, 900, 1500].map(y => pixels[y * width + 20])
+    expect(new Set(backgrounds).size).toBe(3)
+  })
+
+  it("shows a slide's first step once, and keeps its page before a removal", async () => {
+    const clicks = [['0'], ['0', '1', '2'], ['0-0', '1'], ['0', '1-1', '2']]
+    const slides = clicks.map((ranges, index) => {
+      const boxes = ranges.map(
+        (range, x) => `<rect class="box" data-click="${range}" x="${x * 99}" width="80" height="80"/>`,
+      )
+      const name = `${index}.drawing.svg`
+      return `## Boxes\n\n![Boxes](${name})\n\n\`\`\`svg [${name}]\n<svg viewBox="0 0 868 330">${boxes.join('')}</svg>\n\`\`\``
+    })
+    const folder = createProject({
+      'post.md': '# Post\n\nText\n',
+      'post.outline.md': ['---\nsource: post.md\n---', ...slides].join('\n\n'),
+    })
+    const outDir = join(createProject(), 'deck')
+    const sources = await loadDeckSources(locate(folder, 'post.outline.md'))
+    const compiled = await compileSources(sources, join(outDir, 'slides.md'), { outDir, check: true })
+
+    const numbers = new Map([1, 2, 3, 4].map(index => [index, index + 1]))
+    const { attachments } = await createAttachments(sources.cited!, { compiled, numbers })
+
+    const grids = attachments.map(({ description, data }) => {
+      const { width, height } = imageSize(data)
+      return `${description}: ${width > 1100 ? 2 : 1} × ${Math.round(height / 550)}`
+    })
+    expect(grids).toEqual(['slide 2: 1 × 1', 'slide 3: 2 × 1', 'slide 4: 2 × 1', 'slide 5: 2 × 2'])
   })
 })

@@ -44,5 +44,5 @@ export function printArticle(article: CitedArticle): string {
     meta.description && `Summary: ${meta.description}`,
     meta.authors.length > 0 && `By: ${meta.authors.join(', ')}`,
   ]
-  return [byline.filter(Boolean).join('\n'), ...body].join('\n\n').replace(/<(?=\/?article>)/gi, '&lt;')
+  return [byline.filter(Boolean).join('\n'), ...body].join('\n\n')
 }

@@ -3,10 +3,17 @@ import type { RenderedFigure } from './render-figures.ts'
 import type { AttachmentList, RenderedSlides } from './types.ts'
 import { describeLimit, MAX_ATTACHMENTS } from './limits.ts'
 import { FIGURES_PER_SHEET, packFigures } from './pack-figures.ts'
+import { renderClasses } from './render-classes.ts'
 import { renderFigures } from './render-figures.ts'
 import { renderSlides } from './render-slides.ts'
 
 export type { Attachment, RenderedSlides } from './types.ts'
+
+interface AttachmentOptions {
+  maxImages?: number
+  /** Adds an image of the classes of drawings, if the others leave room. */
+  withClasses?: boolean
+}
 
 const figureCache = new WeakMap<LoadedArticle, RenderedFigure[]>()
 
@@ -17,7 +24,7 @@ const figureCache = new WeakMap<LoadedArticle, RenderedFigure[]>()
 export async function createAttachments(
   article: LoadedArticle,
   slides?: RenderedSlides,
-  maxImages: number = MAX_ATTACHMENTS,
+  { maxImages = MAX_ATTACHMENTS, withClasses }: AttachmentOptions = {},
 ): Promise<AttachmentList> {
   const figures = figureCache.get(article) ?? (await renderFigures(article))
   figureCache.set(article, figures)
@@ -33,8 +40,11 @@ export async function createAttachments(
     .filter(figure => !shown.some(({ image }) => image === figure.image))
     .map(({ path, problem = describeLimit(maxImages) }) => `${path} (${problem})`)
 
+  const attachments = [...(await packFigures(shown, freeCount)), ...sheets.attachments]
+  if (withClasses && attachments.length < maxImages) attachments.push(await renderClasses(article))
+
   return {
-    attachments: [...(await packFigures(shown, freeCount)), ...sheets.attachments],
+    attachments,
     omitted: [...omitted, ...sheets.omitted],
     omittedSlides: sheets.omittedSlides,
   }

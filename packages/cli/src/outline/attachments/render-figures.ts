@@ -8,7 +8,7 @@ import { Buffer } from 'node:buffer'
 import { normalize } from 'node:path'
 import { listPrintedSteps, replacePhotoUrls } from '#client/pictures'
 import { findNodes } from '#compiler/outline'
-import { allowPhotos } from '#compiler/photos'
+import { limitDrawings } from '#compiler/photos'
 import { isMediaFile } from '#compiler/utils'
 import { getMimeType } from '#formats/files'
 import { isPng, stripMediaMetadata } from '#formats/images'
@@ -58,7 +58,7 @@ async function listFrames({ url, drawing }: FoundImage, { files, drawings }: Ima
 
 async function renderFigure(page: Page, article: LoadedArticle, path: string): Promise<RenderedFigure> {
   const lookup = createImageLookup(article.path, 'slides.md', article.embedded)
-  const found = allowPhotos(lookup.find, article.cited.photoPaths)(path)
+  const found = limitDrawings(lookup.find, article.cited)(path)
   if ('problem' in found) return { path, problem: "can't be read" }
 
   const { url, width, height, hasLightInk } = found

@@ -1,4 +1,5 @@
 import { createApp, h, nextTick } from 'vue'
+import { PRINTS_VERSIONS_KEY } from '#client/slide'
 import { collectStyles, createStandaloneHtml, inlineMedia } from '#client/standalone'
 import { article, isChanged, saveTarget, sourceArchive } from './article-state.ts'
 import { finishEdits } from './edits/edit-queue.ts'
@@ -57,7 +58,10 @@ const RE_EDITOR_SELECTOR = /^\.(?:web-editor|bar|opened|thumb|sheet|empty|stage|
  * Renders all slides off screen, with images inlined. `read` also receives their CSS, with fonts inlined. A page's ID
  * starts with the number of its slide.
  */
-export async function withPrintedSlides<T>(read: (container: HTMLElement, css: string) => Promise<T>): Promise<T> {
+export async function withPrintedSlides<T>(
+  read: (container: HTMLElement, css: string) => Promise<T>,
+  { printsVersions = false } = {},
+): Promise<T> {
   const { slides } = deck.value!
   isPrinting.value = true
   const container = document.createElement('div')
@@ -69,7 +73,7 @@ export async function withPrintedSlides<T>(read: (container: HTMLElement, css: s
   // The editor's own slides are in the same document.
   app.config.idPrefix = 'saved'
   try {
-    app.mount(container)
+    app.provide(PRINTS_VERSIONS_KEY, printsVersions).mount(container)
     await nextTick()
     // Forces layout, which starts loading the fonts that only these slides use.
     container.getBoundingClientRect()

@@ -1,11 +1,21 @@
 <script setup lang="ts">
 import type { ParsedDrawing } from '../drawing-registry.ts'
-import { computed, nextTick, onBeforeUnmount, onMounted, shallowRef, useId, useTemplateRef, watchPostEffect } from 'vue'
+import {
+  computed,
+  inject,
+  nextTick,
+  onBeforeUnmount,
+  onMounted,
+  shallowRef,
+  useId,
+  useTemplateRef,
+  watchPostEffect,
+} from 'vue'
 import { listPrintedSteps } from '../picture-steps.ts'
 import { useSlideContext } from '../slide/client.ts'
 import { findOnlyPrintedStep } from '../slide/find-only-printed-step.ts'
 import { showPrintedLines } from '../slide/line-steps.ts'
-import { printClicksBySlide } from '../slide/print-clicks.ts'
+import { printClicksBySlide, PRINTS_VERSIONS_KEY } from '../slide/print-clicks.ts'
 import SlideFooter from '../slide/SlideFooter.vue'
 import { useSinglePagePrint } from '../slide/useSinglePagePrint.ts'
 import { useSlidevElements } from '../slide/useSlidevElements.ts'
@@ -20,10 +30,11 @@ const props = defineProps<{ drawing: ParsedDrawing; alt?: string; captions?: str
 const { $frontmatter, $page, $renderContext } = useSlideContext()
 const { printed, slide } = useSlidevElements()
 const isSinglePagePrint = useSinglePagePrint()
+const printsVersions = inject(PRINTS_VERSIONS_KEY, undefined)
 const root = useTemplateRef<SVGSVGElement>('root')
 
 const markup = scopeDrawingIds(props.drawing.content, useId())
-const steps = computed(() => listDrawingSteps(props.drawing, props.captions))
+const steps = computed(() => listDrawingSteps(props.drawing, props.captions, printsVersions))
 const onlyStep = findOnlyPrintedStep(steps.value, $frontmatter.keyStep)
 const staticClicks = onlyStep === undefined ? listPrintedSteps(steps.value).map(({ frame }) => frame) : [onlyStep]
 const { step, firstClick } = useClicks(steps.value.length - 1)

@@ -71,10 +71,10 @@ function printsVersions(): boolean {
 export function listDrawingSteps(
   { attributes, content }: ParsedDrawing,
   captions?: readonly string[],
+  endsAtVersions = printsVersions(),
 ): PictureStep<number>[] {
   const clickCount = Number(attributes['data-clicks'])
   const parts = content.match(RE_OPENING_TAG)?.map(readPartData) ?? []
-  const endsAtVersions = printsVersions()
   const ends = new Set(parts.flatMap(({ to, until }) => (endsAtVersions ? [to, until] : [to])).map(Number))
 
   const moves = parseMoves(attributes['data-moves'])

@@ -13,7 +13,7 @@ import {
 } from '../../text/measure/geometry.ts'
 import { findUnwrappedSize, PANEL, wrapsTitle } from './code.ts'
 import { findFormulaSize } from './formula.ts'
-import { getFigureHeight, measureDisplay } from './measure.ts'
+import { findOneLineTitleSize, getFigureHeight, measureDisplay } from './measure.ts'
 
 /** Leaves 38 columns at 18 px beside a drawing. */
 const CODE_PADDING = 16
@@ -62,10 +62,10 @@ function arrangeAbove(block: RootContent, height: number): Arrangement | undefin
   return code ? { sizes: { code }, props } : undefined
 }
 
-/** Returns a smaller size for an outline's title, if that saves its second line. */
+/** Returns the size that saves the second line of an outline's title. */
 function shrinkTitle(space: SlideSpace): number | undefined {
-  const fitsOneLine = (size: number) => measureDisplay(space.title, size, columns.full, { maxLines: 1 }) < Infinity
-  return space.isVerbatim && !fitsOneLine(title.size) ? [34, 32].find(fitsOneLine) : undefined
+  const mayWrap = measureDisplay(space.title, title.size, columns.full, { maxLines: 1 }) === Infinity
+  return space.isVerbatim && mayWrap ? findOneLineTitleSize(space.title) : undefined
 }
 
 /** An article gets it only on request, because the code and the drawing share their clicks. */

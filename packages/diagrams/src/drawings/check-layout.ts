@@ -1,6 +1,6 @@
 import type { DrawingProblem } from '#compiler'
 import type { Bounds, ClickRange, DrawingPart, PartStyle, ShapePart, TextPart } from './types.ts'
-import { findSurfaces, isOpaque, listShapesAt, sharesClick } from './find-surfaces.ts'
+import { findSurfaces, isOpaque, isWithinClips, listShapesAt, sharesClick } from './find-surfaces.ts'
 import { containsPoint, entersPolygon, getBounds, getCenter, getCorners, intersects } from './geometry.ts'
 import { joinSpans } from './layout-text.ts'
 import { quote } from './parse-svg.ts'
@@ -16,6 +16,11 @@ function formatBounds({ left, top, right, bottom }: Bounds): string {
 function getName(part: DrawingPart): string {
   if (part.type === 'text') return quote(joinSpans(part).trim())
   return part.type === 'icon' ? `the icon ${quote(part.name)}` : `the <${part.name}>`
+}
+
+/** An overlay only shades another shape. */
+function isOverlay(part: DrawingPart): boolean {
+  return part.type === 'shape' && part.overlaid !== undefined
 }
 
 function isInState({ style }: DrawingPart): boolean {
@@ -42,6 +47,9 @@ interface Conflict {
 
 function findTextConflict(text: TextPart, other: DrawingPart, isAbove: boolean): Conflict | undefined {
   const center = getCenter(text.bounds)
+  // Text that only reaches into a clip is reported for the shape that cuts.
+  if (!isWithinClips(other, center)) return undefined
+
   const isReplaced = other.style.from !== text.style.from
   const fix = isReplaced
     ? 'Move one, or end the earlier one with a range, such as data-click="0-1"'
@@ -95,7 +103,10 @@ function checkText(text: TextPart, parts: DrawingPart[], clicks: number, idealVi
 
 function checkArrowheads(arrow: ShapePart, parts: DrawingPart[]): Conflict[] {
   return arrow.arrowheads.flatMap(head => {
-    const above = listShapesAt(parts.slice(parts.indexOf(arrow) + 1).filter(isInState), getCenter(getBounds(head)))
+    const center = getCenter(getBounds(head))
+    if (!isWithinClips(arrow, center)) return []
+
+    const above = listShapesAt(parts.slice(parts.indexOf(arrow) + 1).filter(isInState), center)
     const other = above.find(({ style }) => sharesClick(limitToState(style), limitToState(arrow.style)))
     if (!other) return []
 
@@ -124,7 +135,9 @@ export function checkLayout(
   function checkPart(part: DrawingPart, siblings: DrawingPart[]): Conflict[] {
     const conflicts: Conflict[] = []
     const { left, top, right, bottom } = part.bounds
-    if (Math.max(-left, -top, right - canvas.right, bottom - canvas.bottom) > CANVAS_TOLERANCE)
+    const overflow = Math.max(-left, -top, right - canvas.right, bottom - canvas.bottom)
+    // A clipped part ends with the shape that cuts it, which is checked itself.
+    if (overflow > CANVAS_TOLERANCE && !part.clips)
       conflicts.push({ problem: 'leaves the canvas', fix: `Keep it within ${formatBounds(toViewBox(canvas))}` })
     if (part.type === 'text') conflicts.push(...checkText(part, siblings, clicks, idealViewBox))
     if (part.type === 'shape') conflicts.push(...checkArrowheads(part, siblings))
@@ -133,7 +146,7 @@ export function checkLayout(
 
   const problems: DrawingProblem[] = []
   const reported = new Set<string>()
-  for (const siblings of groupByState(parts)) {
+  for (const siblings of groupByState(parts.filter(part => !isOverlay(part)))) {
     for (const [index, part] of siblings.entries()) {
       if (!isInState(part)) continue
 

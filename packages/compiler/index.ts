@@ -33,11 +33,14 @@ export type { Diagnostic } from './src/model/diagnostics.ts'
 export { ArticleError, formatDiagnostic } from './src/model/diagnostics.ts'
 export type { Illustration } from './src/model/illustration-types.ts'
 export type {
+  DrawingAccess,
   DrawingLabel,
   DrawingProblem,
+  DrawingSource,
   FoundDrawing,
   FoundImage,
   ImageLookup,
+  PartLookup,
   PhotoLookup,
   RemoteImage,
 } from './src/model/image-lookup.ts'

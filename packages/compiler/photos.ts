@@ -1,4 +1,5 @@
 /** Crops images, and finds those that a drawing may show. */
+export { limitDrawings } from './src/transform/images/limit-drawings.ts'
 export type { Region } from './src/transform/images/parse-region.ts'
 export { parseRegion, RE_CROP } from './src/transform/images/parse-region.ts'
-export { allowPhotos, createPhotoLookup } from './src/transform/images/photo-lookup.ts'
+export { createPhotoLookup, normalizePath } from './src/transform/images/photo-lookup.ts'

@@ -5,7 +5,7 @@ import { compileArticle } from '../../packages/cli/src/deck/compile.ts'
 import { prepareDeckReading } from '../../packages/cli/src/reading-view/prepare-from-deck.ts'
 import { createProject, readProject } from '../../packages/cli/test/run-podium.ts'
 import { compileDrawing } from '../../packages/diagrams/src/drawings/compile-drawing.ts'
-import { printPublicDrawing } from '../../packages/diagrams/src/drawings/print-public-drawing.ts'
+import { printPublicDrawing } from '../../packages/diagrams/test/drawings/draw.ts'
 import { InputFiles } from '../../packages/editor/src/worker/input-files.ts'
 
 const createImage = (label: string) =>
@@ -104,8 +104,10 @@ it("doesn't keep a photo in the web editor once the article drops it", () => {
   const files = new InputFiles([{ path: 'a.drawing.svg', bytes: Buffer.from(wrap(place('scan.jpg'))) }])
   const find = files.createImageLookup({}, 'is missing')
 
-  expect(find('a.drawing.svg', undefined, findPhoto)).toMatchObject({ drawing: { photoUrls: ['./images/scan-1.jpg'] } })
-  expect(find('a.drawing.svg', undefined, () => undefined)).toMatchObject({ drawing: { photoUrls: [] } })
+  expect(find('a.drawing.svg', undefined, { findPhoto })).toMatchObject({
+    drawing: { photoUrls: ['./images/scan-1.jpg'] },
+  })
+  expect(find('a.drawing.svg', undefined, { findPhoto: () => undefined })).toMatchObject({ drawing: { photoUrls: [] } })
 })
 
 it('lets a photo show through a tint', () => {

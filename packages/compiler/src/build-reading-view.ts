@@ -40,11 +40,11 @@ export function buildReadingView(source: string, options: ReadingOptions): Readi
   const original = readArticle(source, file, findText, options)
   const language = options.deckConfig?.language ?? original.meta.language ?? options.language ?? 'en'
 
-  const photos = trackPhotos(findImage)
+  const photos = trackPhotos(original, findImage)
   const normalized = normalizeArticle(original, { language, findImage: photos.findImage, diagrams })
   const adapted = adaptArticle(omitLines(normalized, options.omittedLines), language, options)
   const captioned = resolveCaptionTargets(pruneArticle(adapted.article, adapted.deckConfig), adapted.deckConfig)
-  const article = joinCjkLines(photos.addToDrawings(captioned, photos.listPaths(captioned)), language)
+  const article = joinCjkLines(photos.addToDrawings(captioned, photos.getScope(captioned)), language)
 
   return createReadingView(
     { article, language, deckConfig: adapted.deckConfig, outlinePassages, isPublicCommand },

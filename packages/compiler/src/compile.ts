@@ -18,7 +18,7 @@ import { guessLanguage } from './text/prose/guess-language.ts'
 import { adaptArticle } from './transform/adaptation/adapt-article.ts'
 import { adaptIllustrations } from './transform/adaptation/adapt-illustrations.ts'
 import { resolveCaptionTargets } from './transform/caption-targets.ts'
-import { allowPhotos } from './transform/images/photo-lookup.ts'
+import { limitDrawings } from './transform/images/limit-drawings.ts'
 import { trackPhotos } from './transform/images/track-photos.ts'
 import { normalizeArticle } from './transform/normalize-article.ts'
 import { omitLines } from './transform/omit-lines.ts'
@@ -62,7 +62,7 @@ export function compileWithHooks(source: string, options: CompileOptions, hooks:
   const original = hooks.prepareArticle?.(parsed) ?? parsed
   const { language, isLanguageGuessed } = resolveLanguage(original, options)
 
-  const photos = trackPhotos(findImage)
+  const photos = trackPhotos(original, findImage)
   const normalized = reportInlineLimits(source, file, () =>
     normalizeArticle(original, { language, findImage: photos.findImage, diagrams }),
   )
@@ -70,11 +70,11 @@ export function compileWithHooks(source: string, options: CompileOptions, hooks:
   const illustrations = adaptIllustrations(options.illustrations ?? new Map(), adapted.article, adapted.hiddenIds)
 
   const captioned = resolveCaptionTargets(pruneArticle(adapted.article, adapted.deckConfig), adapted.deckConfig)
-  const photoPaths = photos.listPaths(captioned)
-  const article = photos.addToDrawings(captioned, photoPaths)
+  const scope = photos.getScope(captioned)
+  const article = photos.addToDrawings(captioned, scope)
   const context: DeckContext = { article, language, deckConfig: adapted.deckConfig, illustrations }
 
-  const frontMatterImages = trackFrontMatterImages(article, findImage && allowPhotos(findImage, photoPaths))
+  const frontMatterImages = trackFrontMatterImages(article, findImage && limitDrawings(findImage, scope))
   const layout = layOutDeck(context, { ...options, findImage: frontMatterImages.find }, hooks)
   reportTemplateVariables(layout.slides, article, source)
 

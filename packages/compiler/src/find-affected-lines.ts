@@ -2,8 +2,10 @@
 import type { OmittedLines } from './model/compile-options.ts'
 import type { Deck } from './model/deck.ts'
 import type { Diagnostic } from './model/diagnostics.ts'
+import type { FoundDrawing } from './model/image-lookup.ts'
 import { listSlideDrawings } from './layout/checks/report-drawings.ts'
 import { ArticleError } from './model/diagnostics.ts'
+import { listDrawingFiles, locateInDrawing } from './model/drawing-location.ts'
 import { getStartLine } from './model/nodes.ts'
 import { readArticle } from './parse/read-article.ts'
 
@@ -109,10 +111,22 @@ function findFileUses(file: string, { slides }: AffectedDeck, structure: Structu
   const ranges = slides.flatMap(slide => {
     if (slide.publishedFiles?.some(published => published.file === file)) return slide.source
 
-    const hasDrawing = listSlideDrawings([slide]).some(drawing => drawing.file === file)
+    const hasDrawing = listSlideDrawings([slide]).some(drawing => listDrawingFiles(drawing).includes(file))
     return hasDrawing ? findSection(slide.source.first, structure, false) : []
   })
   return ranges.length > 0 ? ranges : undefined
+}
+
+/** Finds the slides that show the label or the marker on a line. Its code block may be below any other slide. */
+function findBlockUses(leak: Diagnostic, { slides }: AffectedDeck, structure: Structure): OmittedLines[] {
+  const hasLeak = (drawing: FoundDrawing): boolean =>
+    [...drawing.labels, ...(drawing.leaks ?? [])]
+      .map(item => locateInDrawing(drawing, item))
+      .some(({ file, line }) => file === leak.file && line === leak.line)
+
+  return slides
+    .filter(slide => listSlideDrawings([slide]).some(hasLeak))
+    .map(({ source }) => findSection(source.first, structure, false))
 }
 
 /** Finds the slides of an outline that cite an affected passage of its article. */
@@ -149,7 +163,7 @@ export function findAffectedLines(
   if (!structure) return undefined
 
   const found = leaks.map(leak => {
-    if (leak.file === own.file) return listRanges(leak, structure)
+    if (leak.file === own.file) return listRanges(leak, structure)?.concat(findBlockUses(leak, deck, structure))
     if (leak.file === cited?.file) return findCitingSlides(leak, deck, structure, cited)
     return findFileUses(leak.file, deck, structure)
   })

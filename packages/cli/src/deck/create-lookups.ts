@@ -1,5 +1,6 @@
-import type { CompileOptions } from '#compiler'
+import type { CompileOptions, PartLookup } from '#compiler'
 import type { CustomSlides } from './custom-slide-lookup.ts'
+import type { ImageFiles } from './image-lookup.ts'
 import type { DeckSources } from './load-deck-sources.ts'
 import { Buffer } from 'node:buffer'
 import { basename, dirname, join } from 'node:path'
@@ -27,13 +28,17 @@ export interface DeckLookups {
 export function createLookups({ path, embedded, extended, cited }: DeckSources, output: string): DeckLookups {
   // An outline names images and fonts as its article does, and may add its own.
   const owners = [...(cited ? [cited] : []), { path, embedded }]
-  const images = owners.map(owner => createImageLookup(owner.path, output, owner.embedded))
+  const images: ImageFiles[] = owners.map(owner => createImageLookup(owner.path, output, owner.embedded, findAnyPart))
   const fonts = owners.map(owner => createFontLookup(owner.path, output))
   const textFiles = createSiteResolver(path)
   const findOwnText = createTextLookup(path, textFiles)
   const customSlides = createSlideLookup(path, output, extended?.path)
   const findShownDrawings = (deckText: string) =>
     images.flatMap(({ drawings }) => [...drawings]).filter(([name]) => deckText.includes(name))
+
+  function findAnyPart(url: string): ReturnType<PartLookup> {
+    return images.map(({ findPart }) => findPart(url)).find(Boolean)
+  }
 
   return {
     finders: {

@@ -1,4 +1,4 @@
-import type { FoundImage, ImageLookup, PhotoLookup } from '#compiler'
+import type { DrawingAccess, FoundImage, ImageLookup, PartLookup } from '#compiler'
 import type { CropSource } from '#formats/images'
 import { Buffer } from 'node:buffer'
 import { createHash } from 'node:crypto'
@@ -14,6 +14,7 @@ import {
   decodePath,
   getPlayerSize,
   getSvgSize,
+  hasReferences,
   isLocalPath,
   isMediaFile,
   isRemoteUrl,
@@ -32,13 +33,16 @@ import { isCopy, resolveCopyPaths } from '../remote-images/copies.ts'
 import { sanitizeSvg } from '../remote-images/sanitize-svg.ts'
 import { findOnDisk, parseAbsolutePath } from './absolute-path.ts'
 import { cropFoundImage } from './crop-found-image.ts'
+import { isDarkPhoto } from './is-dark-photo.ts'
 import { createGraphicsSearch } from './latex-graphics.ts'
+import { createPartLookup } from './part-lookup.ts'
 import { renderPdfFigure } from './pdf-figure.ts'
 import { createSiteResolver } from './resolve-site-generator-paths.ts'
 
 /** An image lookup, and the files to write next to the deck (absolute path → bytes). */
 export interface ImageFiles {
   find: ImageLookup
+  findPart: PartLookup
   files: Map<string, Uint8Array>
   /** The SVG of each compiled drawing, by name. */
   drawings: Map<string, string>
@@ -64,14 +68,18 @@ const lightInkByFile = new Map<string, boolean>()
  * @param article the article's path
  * @param output the deck's path
  * @param embedded the images inside an imported document, by name
+ * @param findOtherPart reads a shared drawing that isn't beside the article
  */
 export function createImageLookup(
   article: string,
   output: string,
   embedded?: ReadonlyMap<string, Uint8Array>,
+  findOtherPart?: PartLookup,
 ): ImageFiles {
   const site = createSiteResolver(article)
   const listGraphicsFiles = createGraphicsSearch(article, site)
+  const findOwnPart = createPartLookup(site, MAX_IMAGE_BYTES)
+  const findPart: PartLookup = url => findOwnPart(url) ?? findOtherPart?.(url)
   const files = new Map<string, Uint8Array>()
   /** By URL. An image moves to `files` once a lookup returns it, so the original of a crop never does. */
   const candidates = new Map<string, CropSource & { published: Uint8Array }>()
@@ -107,10 +115,13 @@ export function createImageLookup(
     const ink = lightInkByFile.getOrInsertComputed(file, () => hasLightInk(bytes)) ? { hasLightInk: true } : {}
     return { url: `./images/${file}`, ...size, ...ink }
   }
-  const addDrawing = (source: string, file: string, findPhoto?: PhotoLookup): FoundImage | undefined => {
-    const drawing = resolveDrawing(source, { file, hash: hashContent, findIcon, findPhoto })
+  const isDark = (url: string): boolean => isDarkPhoto(url, candidates.get(url)!.published)
+  const addDrawing = (source: string, file: string, url?: string, access?: DrawingAccess): FoundImage | undefined => {
+    // A download must not reach the user's files.
+    const lookups = url === undefined || isRemoteUrl(url) ? { findPhoto: access?.findPhoto } : { ...access, findPart }
+    const drawing = resolveDrawing(source, { file, url, hash: hashContent, findIcon, isDarkPhoto: isDark, ...lookups })
     if (drawing) drawings.set(drawing.name, drawing.svg)
-    return drawing && attachDrawingLeaks(drawing.image, source)
+    return drawing && attachDrawingLeaks(drawing.image, source, drawing.shared)
   }
   const addDrawingFile = (source: string, file: string): FoundImage | undefined => {
     drawingSources.set(file, source)
@@ -232,14 +243,15 @@ export function createImageLookup(
     files,
     drawings,
     requestedPaths: site.requestedPaths,
-    find: (url, source, findPhoto) => {
-      if (source !== undefined) return addDrawing(source, url, findPhoto) ?? publish(addInlineSvg(source))
+    findPart: findOwnPart,
+    find: (url, source, access) => {
+      if (source !== undefined) return addDrawing(source, url, url, access) ?? publish(addInlineSvg(source))
 
       const found = publish(results.getOrInsertComputed(url, lookupRegion))
-      if (!findPhoto || 'problem' in found || !found.drawing?.photoUrls) return found
+      if ('problem' in found || !found.drawing || !hasReferences(found.drawing)) return found
 
       const { file } = found.drawing
-      return { ...found, ...addDrawing(drawingSources.get(file)!, file, findPhoto) }
+      return { ...found, ...addDrawing(drawingSources.get(file)!, file, found.relativePath ?? url, access) }
     },
   }
 }

@@ -32,6 +32,8 @@ export interface Article {
   citations?: Citations
   /** The data URLs that names in raw HTML refer to. */
   embeddedImages: string[]
+  /** The URLs of all drawings in the source and its included files, private text included. Never print them. */
+  drawingUrls?: string[]
   /** The `slide:` directives that apply to sections, in source order. */
   directives: PositionedDirective[]
   /** The `slide: this` directives. `line` is that of the content on the targeted slide. */

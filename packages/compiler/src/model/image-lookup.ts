@@ -3,8 +3,10 @@ import type { Leak } from './diagnostics.ts'
 /** The content of one `<text>` element. */
 export interface DrawingLabel {
   text: string
-  /** 1-based, in the SVG. */
+  /** 1-based, in the SVG, or in `file`. */
   line: number
+  /** Set if it is in a shared part. */
+  file?: string
   /** It is `mono` text on a `code` panel. */
   isCode: boolean
   /** It is in a small circle or square. */
@@ -12,12 +14,14 @@ export interface DrawingLabel {
 }
 
 export interface DrawingProblem {
-  /** 1-based, in the SVG. */
+  /** 1-based, in the SVG, or in `file`. */
   line: number
+  /** Set if it is in a shared part. */
+  file?: string
   message: string
   isNotice?: boolean
   /** Defaults to `drawing`. */
-  code?: 'image-enlarged' | 'image-not-cropped'
+  code?: 'image-enlarged' | 'image-not-cropped' | 'obscured-content'
 }
 
 /** A compiled `.drawing.svg`. */
@@ -41,7 +45,9 @@ export interface FoundDrawing {
   wholePhotoUrls?: string[]
   clicks: number
   /** Markers in its source that leave text public. */
-  leaks?: Leak[]
+  leaks?: (Leak & { file?: string })[]
+  /** The drawings that it takes parts from, directly or not. Undefined if no `<use>` names another drawing. */
+  sharedDrawings?: Pick<DrawingSource, 'url' | 'file' | 'lineOffset'>[]
   problems: DrawingProblem[]
 }
 
@@ -86,5 +92,26 @@ export interface RemoteImage {
 /** Resolves the `href` of a drawing's `<image>` to its region of an image, if the article publishes that. */
 export type PhotoLookup = (href: string) => FoundImage | ImageProblem | undefined
 
+/** A drawing as its author wrote it, in a file or a code block. */
+export interface DrawingSource extends Pick<FoundDrawing, 'file' | 'lineOffset'> {
+  /** A block's name, or a file's URL as the article would spell it. */
+  url: string
+  source: string
+  /** Public text shows all of it. */
+  isShown?: boolean
+}
+
+/** Finds the drawing that a `<use>` names, or returns why its parts can't be used. */
+export type PartLookup = (url: string) => DrawingSource | ImageProblem | undefined
+
+export type PartAdapter = (findPart: PartLookup) => PartLookup
+
+/** What a drawing may show besides its own elements. */
+export interface DrawingAccess {
+  findPhoto?: PhotoLookup
+  /** Wraps the lookup of the project's files, to add code blocks or to hide private drawings. */
+  adaptParts?: PartAdapter
+}
+
 /** Resolves an article's image, or returns why it can't be used. `source` is a drawing's SVG, to use instead of its file. */
-export type ImageLookup = (url: string, source?: string, findPhoto?: PhotoLookup) => FoundImage | ImageProblem
+export type ImageLookup = (url: string, source?: string, access?: DrawingAccess) => FoundImage | ImageProblem

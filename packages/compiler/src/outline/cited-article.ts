@@ -6,6 +6,7 @@ import type { CodeFile } from '../model/deck.ts'
 import type { Diagnostic } from '../model/diagnostics.ts'
 import type { PositionedDirective } from '../model/directive.ts'
 import type { FoundDrawing, FoundImage, ImageLookup, RemoteImage } from '../model/image-lookup.ts'
+import type { DrawingScope } from '../transform/images/limit-drawings.ts'
 import type { ReplacedImage } from './migrations/list-replaced-images.ts'
 import { mapAnchorsToPassages } from '../layout/links/link-targets.ts'
 import { splitIntoSections } from '../layout/sections/build-structure.ts'
@@ -23,7 +24,7 @@ import { reportInlineLimits } from '../parse/markdown/inline-limits.ts'
 import { readArticle } from '../parse/read-article.ts'
 import { guessLanguage } from '../text/prose/guess-language.ts'
 import { foldText, getLeafText, listLeaves } from '../text/prose/words.ts'
-import { allowPhotos } from '../transform/images/photo-lookup.ts'
+import { limitDrawings } from '../transform/images/limit-drawings.ts'
 import { trackPhotos } from '../transform/images/track-photos.ts'
 import { normalizeArticle } from '../transform/normalize-article.ts'
 import { removeFigureNumbers } from '../transform/number-figures.ts'
@@ -58,7 +59,7 @@ export interface CitableBlock {
 }
 
 /** The article that an outline cites. */
-export interface CitedArticle {
+export interface CitedArticle extends DrawingScope {
   file: string
   title: string
   language: string
@@ -73,8 +74,6 @@ export interface CitedArticle {
   imagePaths: Map<string, string>
   /** By resolved URL. A drawing has no size. */
   imageSizes: Map<string, Pick<FoundImage, 'width' | 'height'>>
-  /** The public images, which a drawing may show. */
-  photoPaths: string[]
   /** The images that an outline may show, although the article no longer does. */
   replacedImages: ReplacedImage[]
   /** The article and its included files, private text included. Only for detecting leaks: never print it. */
@@ -98,9 +97,6 @@ export interface CitedArticleOptions extends CompileOptions {
 
 /** The title stands for the introduction, which ends at a heading of any depth. */
 export const TITLE_DEPTH = 7
-
-/** The target of an image, a definition, an embed or a `src` attribute. */
-const RE_DRAWING_URL = /(?<=\]\(<?|\]: |\[\[|src=["'])[^\n"<>()[\]]{1,300}?\.drawing\.svg/gi
 
 /** An image's title is often its caption or credit. A remote image has become a link. */
 function listTitles(node: RootContent): string[] {
@@ -138,10 +134,8 @@ function attachCredits(article: Article, blocks: CitableBlock[]): void {
   }
 }
 
-/** Searches the source, because private images are removed before they are resolved. */
-function findPrivateDrawings(text: string, blocks: CitableBlock[], findImage?: ImageLookup): FoundDrawing[] {
+function findPrivateDrawings(urls: string[], blocks: CitableBlock[], findImage?: ImageLookup): FoundDrawing[] {
   const shown = new Set(blocks.flatMap(({ node }) => findNodes(node, 'image')).map(({ data }) => data?.drawing))
-  const urls = Array.from(text.matchAll(RE_DRAWING_URL), ([url]) => url)
 
   return urls
     .filter(url => !blocks.some(block => block.text.includes(url)))
@@ -175,8 +169,8 @@ export function readCitedArticle(source: string, options: CitedArticleOptions): 
   }
   const imagePaths = new Map<string, string>()
   const imageSizes: CitedArticle['imageSizes'] = new Map()
-  const findImage: ImageLookup = (url, svg, findPhoto) => {
-    const found = options.findImage?.(url, svg, findPhoto) ?? { problem: "can't be found" }
+  const findImage: ImageLookup = (url, svg, access) => {
+    const found = options.findImage?.(url, svg, access) ?? { problem: "can't be found" }
     if ('url' in found && !url.startsWith('data:'))
       imagePaths.set(found.url, (!found.wholeUrl && found.relativePath) || url)
     if ('url' in found && !found.drawing) imageSizes.set(found.url, { width: found.width, height: found.height })
@@ -187,14 +181,14 @@ export function readCitedArticle(source: string, options: CitedArticleOptions): 
   const knownLanguage =
     deckConfig?.language ?? original.meta.language ?? options.language ?? guessLanguage(toPlainText(sample))
   const language = knownLanguage ?? 'en'
-  const photos = trackPhotos(findImage)
+  const photos = trackPhotos(original, findImage)
   const normalized = reportInlineLimits(source, file, () =>
     normalizeArticle(original, { language, findImage: photos.findImage, diagrams: new Map() }),
   )
-  const photoPaths = photos.listPaths(normalized)
-  const findPrivateImage = options.findPrivateImage && allowPhotos(options.findPrivateImage, photoPaths)
+  const scope = photos.getScope(normalized)
+  const findPrivateImage = options.findPrivateImage && limitDrawings(options.findPrivateImage, scope)
   // A citation quotes the source, which has no figure numbers.
-  const article = removeFigureNumbers(photos.addToDrawings(normalized, photoPaths))
+  const article = removeFigureNumbers(photos.addToDrawings(normalized, scope))
   const filterBlocks = createPublicFilter(article)
   const { title, sections, coverAnchors } = splitIntoSections(article)
   const blocks: CitableBlock[] = []
@@ -249,11 +243,11 @@ export function readCitedArticle(source: string, options: CitedArticleOptions): 
     passages: mapAnchorsToPassages({ sections, coverAnchors }, filterBlocks),
     imagePaths,
     imageSizes,
-    photoPaths,
+    ...scope,
     codeFiles: listCodeFiles(article),
     replacedImages: listReplacedImages(original, article.tree.children, { language, findImage }),
     unfilteredText: texts.join('\n'),
-    privateDrawings: findPrivateDrawings(texts.join('\n'), blocks, findPrivateImage),
+    privateDrawings: findPrivateDrawings(scope.namedDrawings, blocks, findPrivateImage),
     remoteImages,
     missingImages,
     warnings: article.report.warnings.filter(warning => !missingImages.includes(warning)),

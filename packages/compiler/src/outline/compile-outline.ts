@@ -13,14 +13,16 @@ import type { Outline, OutlineComment } from './read-outline.ts'
 import type { StandaloneOutline } from './standalone-reading.ts'
 import type { FailedFact } from './unverified-facts.ts'
 import { compileWithHooks } from '../compile.ts'
+import { listSlideDrawings } from '../layout/checks/report-drawings.ts'
 import { getRole } from '../layout/layouts/registry.ts'
 import { listRelativeLinks, mapLinkTargets } from '../layout/links/link-targets.ts'
+import { listDrawingFiles } from '../model/drawing-location.ts'
 import { getStartLine } from '../model/nodes.ts'
 import { isScript } from '../model/scripts.ts'
 import { findNodes } from '../model/tree.ts'
 import { listFigureUrls } from '../text/prose/words.ts'
+import { limitDrawings } from '../transform/images/limit-drawings.ts'
 import { RE_CROP } from '../transform/images/parse-region.ts'
-import { allowPhotos } from '../transform/images/photo-lookup.ts'
 import { summarizeArticleWarnings } from './article-warnings.ts'
 import { attachPassage } from './attach-passage.ts'
 import { buildOutlineSlides, isClosingSlide } from './build-outline-slides.ts'
@@ -127,9 +129,14 @@ function toCitation({ lines, passage }: CheckedSlide, blocks: readonly CitableBl
 }
 
 /** A drawing's own warnings quote its labels, so they wait until its file has no private text. */
-function omitQuotedLeaks(warnings: Diagnostic[]): Diagnostic[] {
+function omitQuotedLeaks({ warnings, slides }: Deck): Diagnostic[] {
   const leaking = new Set(warnings.filter(({ code }) => code === 'private-text').map(({ file }) => file))
-  return warnings.filter(({ code, file }) => code !== 'drawing' || !leaking.has(file))
+  const sharing = listSlideDrawings(slides)
+    .map(listDrawingFiles)
+    .filter(files => files.some(file => leaking.has(file)))
+  const quoting = new Set([...leaking, ...sharing.flat()])
+
+  return warnings.filter(({ code, file }) => code !== 'drawing' || !quoting.has(file))
 }
 
 /**
@@ -145,10 +152,13 @@ export function compileOutline(outline: Outline, cited: CitedArticle, options: O
   ]
   const altTexts = new Map(images.flatMap(({ url, alt }) => (alt ? [[url, alt] as const] : [])))
   const imagePaths = new Map(cited.imagePaths)
-  const lookup = createBlockLookup(outline.drawings, options)
-  const findWithPhotos = allowPhotos(lookup.find, cited.photoPaths)
-  const findImage: ImageLookup = url => {
-    const found = findWithPhotos(url)
+  const lookup = createBlockLookup(outline.drawings, {
+    file: options.file,
+    findImage: options.findImage && limitDrawings(options.findImage, cited),
+    articleDrawings: cited.shownDrawings,
+  })
+  const findImage: ImageLookup = (url, source, access) => {
+    const found = lookup.find(url, source, access)
     if ('url' in found && !url.startsWith('data:'))
       imagePaths.set(found.wholeUrl ?? found.url, url.replace(RE_CROP, ''))
     return found
@@ -277,7 +287,7 @@ export function compileOutline(outline: Outline, cited: CitedArticle, options: O
     uncitedSections: listUncitedSections(cited, citedBlocks),
     warnings: [
       ...outline.warnings,
-      ...omitQuotedLeaks(deck.warnings),
+      ...omitQuotedLeaks(deck),
       ...(deck.minutes > limit ? [overTime] : []),
       ...fromArticle.warnings,
     ],

@@ -1,9 +1,10 @@
 /** A chat model can't write files, so its answer has each drawing in a code block with the file's name. */
 import type { Diagnostic } from '../model/diagnostics.ts'
-import type { ImageLookup } from '../model/image-lookup.ts'
+import type { ImageLookup, PartLookup } from '../model/image-lookup.ts'
 import { decodeUrl } from '../model/decode-url.ts'
 import { createHiddenLineTest } from '../parse/privacy/hidden-ranges.ts'
-import { findBlockName, findDrawingName, getBaseName } from './drawing-names.ts'
+import { addPartAdapter } from '../transform/images/limit-drawings.ts'
+import { findBlockName, findDrawingName, getBaseName, mentionsDrawing } from './drawing-names.ts'
 
 export interface DrawingBlock {
   source: string
@@ -12,6 +13,8 @@ export interface DrawingBlock {
   /** Its lines, with the name above it. */
   first: number
   last: number
+  /** It is below a heading with `slide: hide`. */
+  isHidden?: boolean
 }
 
 interface Fence {
@@ -22,18 +25,27 @@ interface Fence {
 
 export const RE_FENCE = /^ {0,3}(`{3,}|~{3,}(?!~))([^`]*)$/
 const RE_HEADING = /^ {0,3}##?\s/
+const RE_CHAPTER_HEADING = /^ {0,3}#\s/
 const RE_HIDE_DIRECTIVE = /<!--\s*slide\s*:[^<>]*\bhide\b(?! start| end)/i
 const RE_SVG_TAG = /<svg[\s>]/
 /** A line with an image or a directive belongs to a slide. */
 const RE_SLIDE_MARKUP = /!\[|<(?!!-- \S+ -->$)/
 /** A blank line, a rule, "## Drawings" or "Here are the files:". */
-const RE_LEAD_IN = /^(?:-{3,}|\*{3,}|#+ (?:\S+ )?(?:drawing|svg|file|dessin|fichier)s?:?|\**\p{L}[^<]*:\**)?$/iu
+const RE_LEAD_IN =
+  /^(?:-{3,}|\*{3,}|#+ (?:\S+ )?(?:drawing|svg|file|dessin|fichier)s?:?|#+ shared parts:?|\**\p{L}[^<]*:\**)?$/iu
 
 /** Returns the text of the slide that a 0-based line is in. */
 function getSlideText(lines: readonly string[], position: number): string {
   const start = lines.slice(0, position).findLastIndex(line => RE_HEADING.test(line))
   const end = lines.findIndex((line, index) => index > position && RE_HEADING.test(line))
   return lines.slice(Math.max(0, start), end < 0 ? undefined : end).join('\n')
+}
+
+/** Whether `slide: hide` covers a 0-based line, in its slide or in the `#` section around that. */
+function isInHiddenSection(lines: readonly string[], position: number): boolean {
+  const chapter = lines.slice(0, position).findLastIndex(line => RE_CHAPTER_HEADING.test(line))
+  const positions = chapter < 0 ? [position] : [position, chapter + 1]
+  return positions.some(start => RE_HIDE_DIRECTIVE.test(getSlideText(lines, start)))
 }
 
 function listFences(lines: readonly string[], start: number): Fence[] {
@@ -84,8 +96,9 @@ export function extractDrawingBlocks(
     const first = (hasCaption ? above : fence.index) + 1
     rest.fill('', first - 1, end + 1)
 
-    const isHiddenVersion = drawings.has(name) && RE_HIDE_DIRECTIVE.test(getSlideText(rest, fence.index))
-    if (!isHiddenVersion) drawings.set(name, { source, line: fence.index + 1, first, last: end + 1 })
+    const isHidden = isInHiddenSection(rest, fence.index)
+    if (!isHidden || !drawings.has(name))
+      drawings.set(name, { source, line: fence.index + 1, first, last: end + 1, isHidden })
   }
 
   // What introduces the drawings after the last slide isn't part of that slide.
@@ -117,29 +130,58 @@ export function findClosingRemark(
   return remark < 0 ? undefined : remark
 }
 
+interface BlockLookupOptions {
+  file: string
+  findImage?: ImageLookup
+  /** The URLs of the drawings that the article shows. They keep its parts, whatever the outline's blocks are named. */
+  articleDrawings?: string[]
+}
+
 /** Creates a lookup that prefers an outline's blocks to files, and locates their problems in the outline. */
 export function createBlockLookup(
   drawings: ReadonlyMap<string, DrawingBlock>,
-  { file, findImage }: { file: string; findImage?: ImageLookup },
+  { file, findImage, articleDrawings = [] }: BlockLookupOptions,
 ): { find: ImageLookup; reportUnused: () => Diagnostic[] } {
   const unused = new Map(drawings)
+  const articleNames = new Set(articleDrawings.map(findDrawingName))
 
-  const find: ImageLookup = (url, _source, findPhoto) => {
+  const findBlock: PartLookup = url => {
+    const name = findBlockName(drawings, url)
+    const block = drawings.get(name)
+    if (!block) return undefined
+
+    unused.delete(name)
+    if (block.isHidden) return { problem: "can't use a code block in a hidden section. Move the block to a public one" }
+    return { url: name, file, lineOffset: block.line, source: block.source }
+  }
+  const addBlocks =
+    (findFile: PartLookup): PartLookup =>
+    url =>
+      findBlock(url) ?? findFile(url)
+
+  const find: ImageLookup = (url, _source, access) => {
     const name = findBlockName(drawings, url)
     const block = drawings.get(name)
     unused.delete(name)
 
-    const found = findImage?.(url, block?.source, findPhoto) ?? { problem: "can't be found" }
+    const usesBlocks = block !== undefined || !articleNames.has(name)
+    const found = findImage?.(url, block?.source, usesBlocks ? addPartAdapter(access, addBlocks) : access) ?? {
+      problem: "can't be found",
+    }
     if (!block || 'problem' in found || !found.drawing) return found
     return { ...found, drawing: { ...found.drawing, file, lineOffset: block.line } }
   }
+  const hasUser = (name: string): boolean =>
+    [...drawings].some(([other, { source }]) => other !== name && mentionsDrawing(source, name))
   const reportUnused = (): Diagnostic[] =>
-    [...unused].map(([name, { line }]) => ({
-      code: 'figure-unused',
-      file,
-      line,
-      message: `no slide shows this drawing. Add ![What it shows](${name}) to one`,
-    }))
+    [...unused]
+      .filter(([name]) => !hasUser(name))
+      .map(([name, { line }]) => ({
+        code: 'figure-unused',
+        file,
+        line,
+        message: `no slide shows this drawing. Add ![What it shows](${name}) to one`,
+      }))
 
   return { find, reportUnused }
 }

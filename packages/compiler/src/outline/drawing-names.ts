@@ -26,21 +26,34 @@ export function findBlockName(drawings: ReadonlyMap<string, unknown>, url: strin
   return drawings.has(path) ? path : ([...drawings.keys()].find(name => isSameDrawing(name, path)) ?? path)
 }
 
+function listDrawingNames(text: string): string[] {
+  const decoded = text.replace(/(?:%[\da-f]{2})+/gi, decodeUrl).normalize()
+  return decoded.match(RE_FILE_NAMES) ?? []
+}
+
 export function mentionsDrawing(text: string, name: string): boolean {
-  const names =
-    text
-      .replace(/(?:%[\da-f]{2})+/gi, decodeUrl)
-      .normalize()
-      .match(RE_FILE_NAMES) ?? []
-  return names.some(other => isSameDrawing(other, name))
+  return listDrawingNames(text).some(other => isSameDrawing(other, name))
 }
 
 export function renameDrawing(text: string, name: string, newName: string): string {
   return text.replace(RE_FILE_NAMES, other => (isSameDrawing(other, name) ? newName : other))
 }
 
-export function selectDrawings<T>(drawings: ReadonlyMap<string, T>, text: string): Map<string, T> {
-  return new Map([...drawings].filter(([name]) => mentionsDrawing(text, name)))
+/** Selects the drawings that a text names, and those that they take parts from. */
+export function selectDrawings(drawings: ReadonlyMap<string, string>, text: string): Map<string, string> {
+  const selected = new Set<string>()
+  const texts = [text]
+
+  // The loop also visits the sources that it adds.
+  for (const current of texts) {
+    const names = listDrawingNames(current)
+    for (const [name, source] of drawings) {
+      if (selected.has(name) || !names.some(other => isSameDrawing(other, name))) continue
+      selected.add(name)
+      texts.push(source)
+    }
+  }
+  return new Map([...drawings].filter(([name]) => selected.has(name)))
 }
 
 export function findFreeName(name: string, isTaken: (name: string) => boolean): string {

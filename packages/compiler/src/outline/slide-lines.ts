@@ -1,6 +1,7 @@
 import type { Nodes, RootContent } from 'mdast'
 import type { FoundDrawing } from '../model/image-lookup.ts'
 import { removeCues } from '../layout/slides/captions.ts'
+import { locateInDrawing } from '../model/drawing-location.ts'
 import { createText, getStartLine } from '../model/nodes.ts'
 import { findNodes } from '../model/tree.ts'
 import { countWords, getLeafText, listLeaves } from '../text/prose/words.ts'
@@ -81,12 +82,11 @@ export function listDrawingLines(node: Nodes, line: number): SlideLine[] {
 }
 
 /** Returns a line for each label, located in the drawing's source. */
-export function listLabelLines({ labels, file, lineOffset = 0 }: FoundDrawing): SlideLine[] {
-  return labels.map(({ text, line, isCode, isBadge }): SlideLine => ({
+export function listLabelLines(drawing: FoundDrawing): SlideLine[] {
+  return drawing.labels.map(({ text, isCode, isBadge, ...position }): SlideLine => ({
     node: isCode ? { type: 'code', value: text } : createText(text),
     text: isCode ? '' : text,
-    line: line + lineOffset,
-    file,
+    ...locateInDrawing(drawing, position),
     isQuoted: false,
     isDiagram: true,
     isBadge,

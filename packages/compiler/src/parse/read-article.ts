@@ -18,6 +18,7 @@ import { reportCoverBackground } from './report-backgrounds.ts'
 import { reportFrontmatterValues, reportUnclosedFences } from './report-problems.ts'
 import { convertArticleScripts, findIgnoredScript, RE_ARTICLE_OPENING } from './speaker-notes/find-scripts.ts'
 import { isDecksetFile } from './speaker-notes/is-deck.ts'
+import { trackDrawingUrls } from './track-drawing-urls.ts'
 import { inferHeadings } from './tree-passes/infer-headings.ts'
 import { preserveVerse } from './tree-passes/preserve-verse.ts'
 
@@ -43,13 +44,13 @@ export function readArticleMeta(source: string, file: string): ArticleMeta {
  * Parses an article: frontmatter and Markdown (CommonMark and GFM).
  * @param rawSource the whole file
  * @param file the name to use in diagnostics
- * @param findText loads included files; without it, nothing is included
+ * @param lookup loads included files; without it, nothing is included
  * @throws {ArticleError} for invalid frontmatter
  */
 export function readArticle(
   rawSource: string,
   file: string,
-  findText: TextLookup = () => undefined,
+  lookup: TextLookup = () => undefined,
   { deckConfig, findComponent }: Pick<CompileOptions, 'deckConfig' | 'findComponent'> = {},
 ): Article {
   const { text: rawText, urls: embeddedImages } = extractEmbeddedImages(rawSource)
@@ -58,6 +59,7 @@ export function readArticle(
   assertHasContent(split, file)
 
   const { meta, body, bodyLine } = split
+  const { urls: drawingUrls, findText } = trackDrawingUrls(source, lookup)
   const base = createReadContext(split, file, findText)
   const { report, formulas, hiddenMacros, hiddenIds, nearMisses } = base
   const typo = meta.misspeltExtends
@@ -97,6 +99,7 @@ export function readArticle(
     hiddenIds,
     nearMisses,
     embeddedImages,
+    drawingUrls,
     citations,
   }
   const children = ARTICLE_PASSES.reduce((blocks, pass) => pass(blocks, article, context), tree.children)

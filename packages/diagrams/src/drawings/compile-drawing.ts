@@ -11,7 +11,8 @@ import { getFont, joinSpans } from './layout-text.ts'
 import { DrawingError, isInRange, parseSvg, readAttribute, readLength, rejectAttribute } from './parse-svg.ts'
 import { readParts } from './read-parts.ts'
 import { splitClasses } from './read-style.ts'
-import { renderParts, renderTag } from './render-parts.ts'
+import { renderParts } from './render-parts.ts'
+import { renderTag } from './render-tag.ts'
 
 export interface CompiledDrawing {
   svg: string
@@ -64,13 +65,11 @@ function fitToCanvas(root: Element, canvas: Size): Size & { x: number; y: number
 }
 
 /** A rectangle from edge to edge would leave gaps at its rounded corners. */
-function squareBackgrounds(root: Element): void {
-  const [, , width, height] = readViewBox(root, CANVASES.full)
+function squareBackground(shape: Element, [, , width, height]: ViewBox): void {
+  if (shape.localName !== 'rect' || shape.hasAttribute('rx') || shape.hasAttribute('ry')) return
 
-  for (const rect of Array.from(root.getElementsByTagName('rect'))) {
-    const spansSlide = Number(rect.getAttribute('width')) >= width || Number(rect.getAttribute('height')) >= height
-    if (spansSlide && !rect.hasAttribute('rx') && !rect.hasAttribute('ry')) rect.setAttribute('rx', '0')
-  }
+  const spansSlide = Number(shape.getAttribute('width')) >= width || Number(shape.getAttribute('height')) >= height
+  if (spansSlide) shape.setAttribute('rx', '0')
 }
 
 /** Another shape, such as a highlight bar, may be between the text and the panel. */
@@ -98,7 +97,8 @@ function getWholePhotoUrl(part: DrawingPart): string | [] {
 
 function collectPhotoUrls(root: Element, parts: DrawingPart[]): string[] | undefined {
   const hasImage = Array.from(root.getElementsByTagName('*')).some(({ localName }) => localName === 'image')
-  return hasImage ? parts.flatMap(part => (part.type === 'shape' && part.photo?.url) || []) : undefined
+  const urls = parts.flatMap(part => (part.type === 'shape' && part.photo?.url) || [])
+  return hasImage || urls.length > 0 ? urls : undefined
 }
 
 /** Keeps the first problem with each message, and sorts them by line. */
@@ -114,8 +114,12 @@ function compileRoot(root: Element, lookups: DrawingLookups): CompiledDrawing {
   const toViewBox = (pixels: Bounds): Bounds =>
     getBounds(getCorners(pixels).map(point => transformPoint(point, [1 / scale, 0, 0, 1 / scale, x, y])))
 
-  if (size === 'full') squareBackgrounds(root)
-  const { parts, texts, clicks, problems } = readParts(root, [scale, 0, 0, scale, -x * scale, -y * scale], lookups)
+  const viewBox = readViewBox(root, canvas)
+  const prepareShape = size === 'full' ? (shape: Element) => squareBackground(shape, viewBox) : undefined
+  const { parts, texts, clicks, problems } = readParts(root, [scale, 0, 0, scale, -x * scale, -y * scale], {
+    ...lookups,
+    prepareShape,
+  })
   const moveTable = createMoveTable(parts)
   const bounds = { left: 0, top: 0, right: width, bottom: height }
   const layoutProblems = checkLayout(parts, clicks, bounds, toViewBox, formatViewBox(canvas))

@@ -10,7 +10,7 @@ const TELLING_CLASSES = [
 const RE_COMMENT = /<!--[\s\S]*?(?:-->|$)/g
 const RE_TEXT = />[^<>]+(?=<\/?(?:text|tspan))/g
 const RE_CLASS = /\sclass\s*=\s*["']([^"']*)/g
-const RE_ICON_OR_CLICK = /["']#ph-|\sdata-click\s*=/
+const RE_ICON_OR_CLICK = /["']#ph-|\.drawing\.svg#|\sdata-click\s*=/
 const RE_OWN_COLOURS = /<style\b|\b(?:fill|stroke|color)\s*[=:][\s"']*(?!none)[#\w]/
 const RE_IMAGE = /<image\b[^<>]*/g
 /** An ordinary SVG has to embed its images, because `<img>` loads no other file. */

@@ -1,18 +1,23 @@
 import type { Element, Node } from '@xmldom/xmldom'
-import type { DrawingProblem } from '#compiler'
+import type { DrawingProblem, PhotoLookup } from '#compiler'
 import type { ClickRange, DrawingLookups, DrawingPart, Matrix, PartStyle, TextPart } from './types.ts'
 import { isElement, isText } from '#base/xml'
 import { blendTints } from './blend-tints.ts'
 import { checkMarkup } from './check-markup.ts'
+import { checkObscured, isObscuring } from './check-obscured.ts'
+import { choosePalettes } from './choose-palettes.ts'
+import { clipParts, isClipped } from './clip-parts.ts'
 import { appendTransform, getBounds, getCorners, transformPoint } from './geometry.ts'
 import { layoutText } from './layout-text.ts'
 import { placeParts } from './moves.ts'
+import { listHrefUrls } from './parse-part-href.ts'
 import { DrawingError, getLine, quote, readHref, readLength } from './parse-svg.ts'
+import { PartLibrary } from './part-library.ts'
 import { readPhoto } from './read-photo.ts'
 import { readShape, SHAPES } from './read-shape.ts'
 import { readStyle } from './read-style.ts'
 import { listStates } from './states.ts'
-import { isHidden } from './visibility.ts'
+import { formatAttributes, isHidden } from './visibility.ts'
 
 /** Each copy that `<use>` makes counts. Together they bound the time of the checks, which compare pairs of parts. */
 const LIMITS = {
@@ -47,10 +52,12 @@ interface DrawingContent {
   problems: DrawingProblem[]
   /** The elements that aren't hidden or left out. */
   drawn: Map<Element, PartStyle>
+  /** The element that each `<use>` names. Undefined if another drawing doesn't supply it. */
+  targets: Map<Element, Element | undefined>
 }
 
 interface ReadContext extends DrawingContent, DrawingLookups {
-  elementsById: Map<string, Element>
+  library: PartLibrary
   checked: Set<Element>
   budget: typeof LIMITS
 }
@@ -73,6 +80,12 @@ function describeOmission({ tagName }: Element, allowed: string[]): string {
   return `<${tagName}> is left out. Use ${names.join(', ')}`
 }
 
+/** The photo of a shared part is relative to that part's own drawing. */
+function findPhoto(context: ReadContext, image: Element): ReturnType<PhotoLookup> {
+  const urls = listHrefUrls(readHref(image), context.library.getSharedUrl(image) ?? '')
+  return urls.map(url => context.findPhoto?.(url)).find(Boolean)
+}
+
 /** Returns the style of an element to draw. Other nodes only count towards the limits. */
 function enterNode(
   context: ReadContext,
@@ -84,7 +97,7 @@ function enterNode(
   spend(context, node, 'characters', node.nodeValue?.length || 1)
   if (!isElement(node)) return undefined
 
-  const attributes = Array.from(node.attributes, ({ name, value }) => `${name}: ${value}`).join(';')
+  const attributes = formatAttributes(node)
   spend(context, node, 'elements', 1)
   spend(context, node, 'characters', node.tagName.length + attributes.length)
   if (depth > MAX_DEPTH)
@@ -95,13 +108,13 @@ function enterNode(
 
   // Ignoring these attributes like the others would publish a hidden layer.
   if (isHidden(attributes)) return undefined
-  const isUnpublished = node.localName === 'image' && !context.findPhoto?.(readHref(node))
+  const isUnpublished = node.localName === 'image' && !findPhoto(context, node)
   if (isUnpublished || !allowed.includes(node.localName)) {
     if (!RE_UNRENDERED.test(node.tagName)) report(context, node, describeOmission(node, allowed))
     return undefined
   }
 
-  const style = readStyle(node, parent)
+  const style = { ...readStyle(node, parent), isObscured: parent.isObscured || isObscuring(node) }
   if (!context.checked.has(node)) context.problems.push(...checkMarkup(node, style))
   context.checked.add(node)
 
@@ -109,6 +122,13 @@ function enterNode(
     report(context, node, `<${node.tagName}> never appears. Give it a data-click within that of its group`)
     return undefined
   }
+
+  const leak = checkObscured(node, style, parent)
+  if (leak) {
+    context.problems.push(leak)
+    return undefined
+  }
+
   context.clicks = Math.max(context.clicks, style.to === Infinity ? style.from : style.to)
   context.drawn.set(node, style)
   return style
@@ -133,14 +153,14 @@ function addIcon(context: ReadContext, element: Element, name: string, style: Pa
 }
 
 function addPhoto(context: ReadContext, element: Element, style: PartStyle): void {
-  const photo = context.findPhoto!(readHref(element))!
+  const photo = findPhoto(context, element)!
   if ('problem' in photo) {
     context.problems.push({ line: getLine(element), message: `<image> ${photo.problem}`, code: 'image-not-cropped' })
     return
   }
 
   try {
-    const { part, problems } = readPhoto(element, style, photo)
+    const { part, problems } = readPhoto(element, style, photo, context.isDarkPhoto?.(photo.url))
     context.parts.push(part)
     context.problems.push(...problems)
   } catch (error) {
@@ -154,14 +174,22 @@ function expandUse(context: ReadContext, element: Element, style: PartStyle, dep
   const href = readHref(element)
   const offset = `translate(${readLength(element, 'x')} ${readLength(element, 'y')})`
   const moved = { ...style, matrix: appendTransform(style.matrix, offset) }
-  const target = context.elementsById.get(href)
+  const target = context.library.findTarget(element)
+  if (!target) {
+    if (href.startsWith('#ph-')) return addIcon(context, element, href.slice('#ph-'.length), moved)
 
-  if (target?.hasAttribute('viewBox'))
-    report(context, target, `the viewBox of ${quote(href)} is ignored. Use a transform`)
-  if (target) visitNode(context, target, moved, depth + 1, ['symbol', ...GRAPHIC_ELEMENTS])
-  else if (href.startsWith('#ph-')) addIcon(context, element, href.slice('#ph-'.length), moved)
-  else
-    report(context, element, `<use> can't find ${quote(href)}. Name an id in this file, or an icon such as "#ph-lock"`)
+    const fix = 'Name an id in this file, an icon such as "#ph-lock", or a part such as "parts.drawing.svg#moon"'
+    return report(context, element, `<use> can't find ${quote(href)}. ${fix}`)
+  }
+
+  context.targets.set(element, 'element' in target ? target.element : undefined)
+  if ('problem' in target) return report(context, element, `<use> ${target.problem}`)
+  if (target.isHidden) return report(context, element, '<use> names a part of a hidden layer. Move the part to <defs>')
+
+  if (target.element.hasAttribute('viewBox'))
+    report(context, target.element, `the viewBox of ${quote(href)} is ignored. Use a transform`)
+  const inherited = { ...moved, paint: target.paint ?? moved.paint }
+  visitNode(context, target.element, inherited, depth + 1, ['symbol', ...GRAPHIC_ELEMENTS])
 }
 
 function visitNode(
@@ -190,17 +218,15 @@ function visitNode(
     addPhoto(context, node, style)
   }
   if (SHAPES.includes(node.localName)) {
+    context.prepareShape?.(node)
     const shape = readShape(node, style)
     spend(context, node, 'path points', shape.outlines.flat().length)
     context.parts.push(shape)
   }
-  for (const child of Array.from(node.childNodes)) visitNode(context, child, style, depth + 1)
-}
 
-function indexElements(root: Element): Map<string, Element> {
-  const elements = Array.from(root.getElementsByTagName('*')).filter(element => element.hasAttribute('id'))
-  // The first of several elements with one id wins.
-  return new Map(elements.toReversed().map(element => [`#${element.getAttribute('id')}`, element]))
+  const start = context.parts.length
+  for (const child of Array.from(node.childNodes)) visitNode(context, child, style, depth + 1)
+  if (isClipped(node)) context.parts.push(...clipParts(node, style, context.parts.splice(start)))
 }
 
 function readState(root: Element, matrix: Matrix, lookups: DrawingLookups, state: ClickRange): ReadContext {
@@ -210,14 +236,16 @@ function readState(root: Element, matrix: Matrix, lookups: DrawingLookups, state
     clicks: 0,
     problems: [],
     drawn: new Map(),
+    targets: new Map(),
     ...lookups,
-    elementsById: indexElements(root),
+    library: lookups.library ?? new PartLibrary(),
     checked: new Set(),
     budget: { ...LIMITS },
   }
   visitNode(context, root, { state, matrix, from: 0, to: Infinity, moves: [], scripts: [], modifiers: [] }, 0, ['svg'])
   placeParts(context.parts)
   blendTints(context.parts)
+  choosePalettes(context.parts)
   return context
 }
 

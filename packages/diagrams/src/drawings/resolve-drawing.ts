@@ -1,11 +1,16 @@
-import type { FoundImage } from '#compiler'
+import type { DrawingAccess, DrawingSource, FoundImage, PartLookup } from '#compiler'
 import type { CompiledDrawing } from './compile-drawing.ts'
 import type { DrawingLookups } from './types.ts'
 import { compileDrawing } from './compile-drawing.ts'
+import { PartLibrary } from './part-library.ts'
 
-interface ResolveDrawingOptions extends DrawingLookups {
+interface ResolveDrawingOptions extends Pick<DrawingLookups, 'findIcon'>, DrawingAccess {
   /** The file to name in diagnostics. */
   file: string
+  /** Its `<use>` elements are relative to this. Defaults to `file`. */
+  url?: string
+  /** Reads another drawing's file. */
+  findPart?: PartLookup
   /** Returns a hex digest. */
   hash: (text: string) => string
 }
@@ -15,9 +20,9 @@ export interface ResolvedDrawing {
   /** What the outputs get instead of the author's file. */
   svg: string
   image: FoundImage
+  /** The drawings that it takes parts from. */
+  shared: DrawingSource[]
 }
-
-const RE_DRAWING_FILE = /\.drawing\.svg$/i
 
 /** A crossed-out frame keeps the place of a malformed drawing, so that the slides don't change while it is edited. */
 const PLACEHOLDER: Omit<CompiledDrawing, 'problems'> = {
@@ -31,21 +36,26 @@ const PLACEHOLDER: Omit<CompiledDrawing, 'problems'> = {
   clicks: 0,
 }
 
-export function isDrawingFile(path: string): boolean {
-  return RE_DRAWING_FILE.test(path)
-}
-
 /** Compiles a drawing for an image lookup. Returns undefined for an ordinary image. */
 export function resolveDrawing(
   source: string,
-  { file, hash, ...lookups }: ResolveDrawingOptions,
+  { file, url = file, hash, findPart = () => undefined, adaptParts, ...lookups }: ResolveDrawingOptions,
 ): ResolvedDrawing | undefined {
-  const result = compileDrawing(source, lookups)
+  const library = new PartLibrary({ url, source }, adaptParts?.(findPart) ?? findPart)
+  const result = compileDrawing(source, { ...lookups, library })
   if (!result) return undefined
 
   const { svg, width, height, ...content } = 'error' in result ? { ...PLACEHOLDER, problems: [result.error] } : result
+  const { shared, isUsed } = library
   const name = `drawing-${hash(svg).slice(0, 8)}`
-  const drawing = { name, file, ...content }
+  const drawing = {
+    name,
+    file,
+    ...content,
+    labels: content.labels.map(label => library.locate(label)),
+    problems: content.problems.map(problem => library.locate(problem)),
+    sharedDrawings: isUsed ? shared.map(({ url, file, lineOffset }) => ({ url, file, lineOffset })) : undefined,
+  }
 
-  return { name, svg, image: { url: `./images/${name}.svg`, width, height, drawing } }
+  return { name, svg, shared, image: { url: `./images/${name}.svg`, width, height, drawing } }
 }

@@ -1,6 +1,9 @@
+import type { Element } from '@xmldom/xmldom'
 import type { Point } from '#base/geometry'
 import type { PhotoLookup } from '#compiler'
 import type { Region } from '#compiler/photos'
+import type { Definitions } from './definitions.ts'
+import type { PartLibrary } from './part-library.ts'
 
 export type Matrix = [a: number, b: number, c: number, d: number, e: number, f: number]
 
@@ -70,6 +73,8 @@ export interface PartStyle extends ClickRange {
   /** `sub` or `super` for each baseline shift, outermost first. */
   scripts: string[]
   paint?: TextPaint
+  /** It or an ancestor is clipped, or blurred at some click. */
+  isObscured?: boolean
   modifiers: string[]
 }
 
@@ -78,6 +83,8 @@ interface BasePart {
   line: number
   style: PartStyle
   bounds: Bounds
+  /** The shapes that cut it, outermost first. */
+  clips?: ShapePart[]
   /** Set if it moves: the part with the points and bounds of its original position. */
   original?: DrawingPart
 }
@@ -86,6 +93,7 @@ interface BasePart {
 export interface Photo {
   url: string
   hasLightInk?: boolean
+  isDark?: boolean
   box: Region
   /** Set if it is a crop: the URL that the whole image has. */
   wholeUrl?: string
@@ -105,8 +113,16 @@ export interface ShapePart extends BasePart {
   arrowheads: Point[][]
   /** The earliest tint that shows through this one. */
   lowestTint?: ShapePart
-  /** It is a tint that highlights a part of a photo. */
+  /** What is below shows through it, and decides the ink of labels. */
   isTranslucent?: boolean
+  /** It lies on a dark panel or photo, or is a night sky. */
+  isOnDark?: boolean
+  /** It holds a box in another colour. */
+  isContainer?: boolean
+  /** It is the first shape of a clipped group, and a later part shades it. */
+  hasOverlay?: boolean
+  /** Set on that part, which paints nothing else. */
+  overlaid?: ShapePart
   photo?: Photo
 }
 
@@ -137,10 +153,26 @@ export interface IconPart extends BasePart {
 
 export type DrawingPart = ShapePart | TextPart | IconPart
 
+/** One state of a drawing. */
+export interface RenderContext {
+  parts: DrawingPart[]
+  clicks: number
+  /** The distance between the points at which a line is tested. */
+  spacing: number
+  /** The shapes that would vanish on the fill below them. */
+  nested: Set<DrawingPart>
+  definitions: Definitions
+}
+
 /** Looks up Phosphor icons. */
 type IconLookup = (name: string) => string | undefined
 
 export interface DrawingLookups {
   findIcon?: IconLookup
   findPhoto?: PhotoLookup
+  /** Takes the URL that `findPhoto` returned. */
+  isDarkPhoto?: (url: string) => boolean
+  library?: PartLibrary
+  /** Adjusts a shape before it is read. */
+  prepareShape?: (element: Element) => void
 }

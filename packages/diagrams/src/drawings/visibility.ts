@@ -8,6 +8,10 @@ const RE_TRANSPARENT = /^(?:transparent|#[\da-f]{3}0|#[\da-f]{6}00)\b/i
 const RE_ALPHA = /^(?!url)\w+\((?:(?:[^,]+,){3}|[^/]+\/)([^)]+)\)/i
 const RE_RELATIVE_SIZE = /\d(?:em|%)/
 
+export function formatAttributes(element: Element): string {
+  return Array.from(element.attributes, ({ name, value }) => `${name}: ${value}`).join(';')
+}
+
 /** Whether attributes, written as CSS declarations, hide an element with all its content. */
 export function isHidden(attributes: string): boolean {
   return RE_HIDDEN.test(attributes)

@@ -2,8 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { compileDrawing } from '../../src/drawings/compile-drawing.ts'
 import { isDrawing } from '../../src/drawings/is-drawing.ts'
 import { normalizeDrawings } from '../../src/drawings/normalize-drawings.ts'
-import { printPublicDrawing } from '../../src/drawings/print-public-drawing.ts'
-import { draw, wrapSvg } from './draw.ts'
+import { draw, printPublicDrawing, wrapSvg } from './draw.ts'
 
 const BOX = 'x="100" y="100" width="200" height="100"'
 

@@ -1,5 +1,5 @@
 import type { create } from 'fontkit'
-import type { FoundImage, ImageLookup, PhotoLookup, TextLookup } from '#compiler'
+import type { DrawingAccess, FoundImage, ImageLookup, PartLookup, TextLookup } from '#compiler'
 import type { FontLookup } from '#compiler/branding'
 import type { CropJob } from '#formats/images'
 import type { InputFile } from './types.ts'
@@ -18,6 +18,7 @@ import {
   decodeUrl,
   getPlayerSize,
   getSvgSize,
+  hasReferences,
   isMediaFile,
   isRemoteUrl,
 } from '#compiler/utils'
@@ -35,7 +36,7 @@ import {
   stripMediaMetadata,
   wrapOrientedWebp,
 } from '#formats/images'
-import { cropImage } from './crop-image.ts'
+import { cropImage, isDarkPhoto } from './crop-image.ts'
 
 const RE_PDF = /^[^?#]*\.pdf(?:[?#]|$)/i
 const RE_DATA_URL = /^data:image\/(png|jpe?g|gif|webp);base64,(.+)$/i
@@ -50,6 +51,9 @@ export class InputFiles {
   /** Data URLs, by image and crop. Undefined if the browser can't decode the image. */
   readonly #crops = new Map<string, string | undefined>()
   readonly #pendingCrops = new Map<string, CropJob>()
+  /** By URL: whether a drawing's photo is dark. */
+  readonly #darkPhotos = new Map<string, boolean>()
+  readonly #pendingPhotos = new Set<string>()
   #openFont: typeof create | undefined
 
   constructor(files: readonly InputFile[] = []) {
@@ -132,15 +136,43 @@ export class InputFiles {
     return findText
   }
 
-  #addDrawing(source: string, file: string, findPhoto?: PhotoLookup): FoundImage | undefined {
-    const drawing = resolveDrawing(source, { file, findPhoto, hash: text => bytesToHex(sha256(strToU8(text))) })
-    if (drawing) this.drawings.set(drawing.name, drawing.svg)
-    return drawing && attachDrawingLeaks(drawing.image, source)
+  #findPart(url: string): ReturnType<PartLookup> {
+    const path = this.#resolvePath(url, decodePath)
+    if (path === undefined) return undefined
+
+    try {
+      return { url: path, file: path, source: decodeText(this.#bytes.get(path)!, path) }
+    } catch (error) {
+      if (!(error instanceof ArticleError)) throw error
+      return { problem: `names a drawing that can't be read. ${describeInvalidText(error)}` }
+    }
   }
 
-  #readImage(path: string, findPhoto?: PhotoLookup): FoundImage {
+  #addDrawing(source: string, file: string, access?: DrawingAccess): FoundImage | undefined {
+    const drawing = resolveDrawing(source, {
+      ...access,
+      file,
+      findPart: url => this.#findPart(url),
+      isDarkPhoto: url => this.#isDarkPhoto(url),
+      hash: text => bytesToHex(sha256(strToU8(text))),
+    })
+    if (drawing) this.drawings.set(drawing.name, drawing.svg)
+    return drawing && attachDrawingLeaks(drawing.image, source, drawing.shared)
+  }
+
+  #isDarkPhoto(url: string): boolean {
+    if (!this.#darkPhotos.has(url)) this.#pendingPhotos.add(url)
+    return this.#darkPhotos.get(url) ?? false
+  }
+
+  async #measurePhoto(url: string): Promise<boolean> {
+    const [path] = [...this.#images].find(([, image]) => image.url === url) ?? []
+    return isDarkPhoto(path ? this.#bytes.get(path)! : strToU8(atob(url.slice(url.indexOf(',') + 1)), true))
+  }
+
+  #readImage(path: string, access?: DrawingAccess): FoundImage {
     const bytes = this.#bytes.get(path)!
-    const drawing = isDrawingFile(path) && this.#addDrawing(decodeText(bytes, path), path, findPhoto)
+    const drawing = isDrawingFile(path) && this.#addDrawing(decodeText(bytes, path), path, access)
     return drawing || describeImage(path, bytes)
   }
 
@@ -158,10 +190,10 @@ export class InputFiles {
   }
 
   get hasPendingCrops(): boolean {
-    return this.#pendingCrops.size > 0
+    return this.#pendingCrops.size + this.#pendingPhotos.size > 0
   }
 
-  /** Lookups are synchronous and a browser's codecs aren't, so this compiles again once new crops are ready. */
+  /** Lookups are synchronous and a browser's codecs aren't, so this compiles again once new images are decoded. */
   async compileWithCrops<T>(compile: () => Promise<T>): Promise<T> {
     const result = await compile()
     if (!this.hasPendingCrops) return result
@@ -169,6 +201,10 @@ export class InputFiles {
     for (const [key, job] of this.#pendingCrops) {
       this.#crops.set(key, await createCropUrl(job).catch(() => undefined))
       this.#pendingCrops.delete(key)
+    }
+    for (const url of this.#pendingPhotos) {
+      this.#darkPhotos.set(url, await this.#measurePhoto(url).catch(() => false))
+      this.#pendingPhotos.delete(url)
     }
     return this.compileWithCrops(compile)
   }
@@ -179,10 +215,10 @@ export class InputFiles {
    * @param missing the message for a missing file
    */
   createImageLookup(found: Record<string, string>, missing: string): ImageLookup {
-    return (url, source, findPhoto) => {
+    return (url, source, access) => {
       if (source !== undefined)
         return (
-          this.#addDrawing(source, url, findPhoto) ?? { problem: 'has its own colours. Save its code block as a file' }
+          this.#addDrawing(source, url, access) ?? { problem: 'has its own colours. Save its code block as a file' }
         )
 
       if (RE_PDF.test(url) && !isRemoteUrl(url))
@@ -200,7 +236,7 @@ export class InputFiles {
         this.#images.set(path, image)
         const whole = isRemoteUrl(url) ? { ...image, isDownloaded: true } : image
         if (RE_CROP.test(url)) return this.#findCrop(url, path, whole)
-        if (image.drawing) return findPhoto && image.drawing.photoUrls ? this.#readImage(path, findPhoto) : image
+        if (image.drawing) return access && hasReferences(image.drawing) ? this.#readImage(path, access) : image
 
         found[image.url] = path
         return whole

@@ -3,9 +3,10 @@ import type { Reporter } from '../../model/diagnostics.ts'
 import type { FoundDrawing } from '../../model/image-lookup.ts'
 import type { Slide } from '../../model/slide.ts'
 import { isImageBlock, isText } from '../../model/blocks.ts'
+import { locateInDrawing } from '../../model/drawing-location.ts'
 import { getSlideBlocks } from '../../model/slide.ts'
 import { findNodes } from '../../model/tree.ts'
-import { countDisplayLines } from '../../text/measure/display-text.ts'
+import { countTrackedLines } from '../../text/measure/display-text.ts'
 import { body, columns, drawingSpace, MIN_DRAWING_SCALE, title } from '../../text/measure/geometry.ts'
 import { measureBlocks } from '../../text/measure/heights.ts'
 import { countTitleLines, getAvailableHeight } from '../fit/fit-title.ts'
@@ -21,7 +22,7 @@ function measureSavedTitleHeight(slide: Slide): number {
   const { titleSize } = slide.props
   if (typeof titleSize !== 'number') return 0
 
-  const lines = countTitleLines(slide) - countDisplayLines(slide.title, titleSize, columns.full)
+  const lines = countTitleLines(slide) - countTrackedLines(slide.title, titleSize, columns.full)
   return Math.max(0, lines) * title.size * title.lineHeight
 }
 
@@ -83,10 +84,22 @@ function reportWideDrawing(slide: Slide, report: Reporter): void {
   report[level](slide.source.first, message, 'drawing')
 }
 
-function reportProblems({ file, lineOffset = 0, problems }: FoundDrawing, report: Reporter): void {
-  for (const { code = 'drawing', line, message, isNotice } of problems) {
-    const diagnostics = isNotice ? report.notices : report.warnings
-    diagnostics.push({ code, file, line: line + lineOffset, message })
+/** A shared part's problem is reported once, with the first drawing that has it. */
+function reportProblems(drawings: FoundDrawing[], report: Reporter): void {
+  const reported = new Set<string>()
+
+  for (const drawing of drawings) {
+    for (const problem of drawing.problems) {
+      const { code = 'drawing', message, isNotice } = problem
+      const { file, line } = locateInDrawing(drawing, problem)
+      const key = `${file}:${line}: ${message}`
+      if (reported.has(key)) continue
+
+      reported.add(key)
+      const user = problem.file ? ` (used by ${drawing.file}:${(drawing.lineOffset ?? 0) + 1})` : ''
+      const diagnostics = isNotice ? report.notices : report.warnings
+      diagnostics.push({ code, file, line, message: message + user })
+    }
   }
 }
 
@@ -98,9 +111,8 @@ export function listSlideDrawings(slides: Slide[]): FoundDrawing[] {
 export function reportDrawings(slides: Slide[], publicBlocks: RootContent[], report: Reporter): void {
   const images = findNodes([...slides.flatMap(getSlideBlocks), ...publicBlocks], 'image')
   const drawings = images.flatMap(({ data }) => data?.svgDrawing ?? [])
-  const byLocation = new Map(drawings.map(drawing => [`${drawing.file}:${drawing.lineOffset}`, drawing]))
 
-  for (const drawing of byLocation.values()) reportProblems(drawing, report)
+  reportProblems(drawings, report)
   for (const slide of slides) {
     reportUnusedSize(slide, report)
     if (slide.props.drawingWidth) reportWideDrawing(slide, report)

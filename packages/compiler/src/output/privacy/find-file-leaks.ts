@@ -1,9 +1,10 @@
 /** Checks the files that are published without Podium's markers being applied to them. */
 import type { PublishedFileKind } from '../../model/compile-options.ts'
 import type { Leak } from '../../model/diagnostics.ts'
-import type { FoundImage } from '../../model/image-lookup.ts'
+import type { DrawingSource, FoundImage } from '../../model/image-lookup.ts'
 import type { CodeSpans } from '../../parse/scanner/find-code.ts'
 import type { Span } from '../../parse/scanner/spans.ts'
+import { locateInDrawing } from '../../model/drawing-location.ts'
 import { parseMarkdown } from '../../parse/markdown/parse.ts'
 import { findAcceptedLines } from '../../parse/privacy/find-accepted-lines.ts'
 import { findMarkers, isHidingDirective, isMarkdownLanguage } from '../../parse/privacy/find-markers.ts'
@@ -69,7 +70,11 @@ export function blankAcceptedLines(text: string, kind: PublishedFileKind): strin
 }
 
 /** Checks a drawing's source, whose comments the compiled drawing lacks. It is reported only if an output shows it. */
-export function attachDrawingLeaks(image: FoundImage, source: string): FoundImage {
-  const leaks = findFileLeaks(source, 'drawing')
+export function attachDrawingLeaks(image: FoundImage, source: string, shared: DrawingSource[] = []): FoundImage {
+  const sharedLeaks = shared.flatMap(drawing =>
+    findFileLeaks(drawing.source, 'drawing').map(leak => ({ ...leak, ...locateInDrawing(drawing, leak) })),
+  )
+  const leaks = [...findFileLeaks(source, 'drawing'), ...sharedLeaks]
+
   return image.drawing && leaks.length > 0 ? { ...image, drawing: { ...image.drawing, leaks } } : image
 }

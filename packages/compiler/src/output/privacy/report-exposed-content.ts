@@ -8,6 +8,7 @@ import type { ArticleSources } from './report-leftover-markers.ts'
 import { slug } from 'github-slugger'
 import { isAcceptedLine } from '../../model/article.ts'
 import { isLabel } from '../../model/blocks.ts'
+import { getDrawingKey, locateInDrawing } from '../../model/drawing-location.ts'
 import { parseHeading } from '../../model/headings.ts'
 import { getIllustrationKey } from '../../model/illustration-types.ts'
 import { getStartLine, toPlainText } from '../../model/nodes.ts'
@@ -71,14 +72,12 @@ export function reportExposedContent(article: Article, options: ExposureOptions)
   const shown = listDrawings(checked.filter(block => !isAcceptedLine(article, getStartLine(block, article))))
   const inBlocks = new Set(listDrawings(blocks).map(getDrawingKey))
   const others = drawings.filter(drawing => !inBlocks.has(getDrawingKey(drawing)))
-  for (const { file, lineOffset = 0, leaks = [] } of new Set([...others, ...shown])) {
-    for (const { line, message } of leaks) report.warn(line + lineOffset, message, 'not-hidden', file)
-  }
-}
-
-/** An outline has several drawings in one file. */
-function getDrawingKey({ file, lineOffset = 0 }: FoundDrawing): string {
-  return `${file}:${lineOffset}`
+  const leaks = [...others, ...shown].flatMap(drawing =>
+    (drawing.leaks ?? []).map(leak => ({ ...leak, ...locateInDrawing(drawing, leak) })),
+  )
+  // Several drawings may share the one that has a marker.
+  const unique = new Map(leaks.map(leak => [`${leak.file}:${leak.line}: ${leak.message}`, leak]))
+  for (const { file, line, message } of unique.values()) report.warn(line, message, 'not-hidden', file)
 }
 
 function listDrawings(blocks: RootContent[]): FoundDrawing[] {

@@ -8,7 +8,7 @@ const EDGES = ['left', 'top', 'right', 'bottom'] as const
 /** Fractions of the same pixel may differ by rounding. */
 const TOLERANCE = 1e-9
 
-function normalizePath(url: string): string {
+export function normalizePath(url: string): string {
   const path = url.split(isRemoteUrl(url) ? '#' : /[?#]/)[0]!
   const names: string[] = []
 
@@ -48,9 +48,4 @@ export function createPhotoLookup(
     if (paths.some(shown => isInside(found, findImage(shown)))) return found
     return { problem: "shows a part that the article crops away. Name a region inside the article's crop" }
   }
-}
-
-/** Returns a lookup whose drawings can show these images. */
-export function allowPhotos(findImage: ImageLookup, photoPaths: readonly string[]): ImageLookup {
-  return (url, source) => findImage(url, source, createPhotoLookup(findImage, photoPaths, url))
 }

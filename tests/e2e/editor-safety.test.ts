@@ -10,6 +10,7 @@ import { afterAll, afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { resolveProjectPath } from '#base/paths'
 import { copyEditor } from '../../packages/cli/src/site/copy-editor.ts'
 import { createWordLesson } from '../../packages/formats/test/converters/word-document.ts'
+import { expectOrbitSlides, ORBIT_FILES } from '../../packages/formats/test/pptx/orbit-article.ts'
 import { expectPondSlides, POND_ARTICLE } from '../../packages/formats/test/pptx/pond-article.ts'
 import { readParagraphs, readPptx, readPptxText } from '../../packages/formats/test/pptx/read-pptx.ts'
 import { test } from './fixtures.ts'
@@ -388,6 +389,14 @@ it('adds the speaker notes to a PowerPoint file on request', async () => {
   const bytes = await exportPptx(/^PowerPoint with speaker notes/)
   expectPondSlides(bytes)
   expect(readPptx(bytes).slides[1]!.notes).toContain('Ask who has a pond.')
+})
+
+it("keeps a drawing's effects, moves and notes in a PowerPoint file", async () => {
+  const files = Object.entries(ORBIT_FILES).map(([name, text]) => [name, strToU8(text)] as const)
+  await dropFile('sky.zip', zipSync(Object.fromEntries(files)))
+  await getButton('Hand out').click()
+
+  expectOrbitSlides(await download(/^PowerPoint with speaker notes/))
 })
 
 it("uses a PowerPoint placeholder and warns if the browser can't rasterize", async () => {

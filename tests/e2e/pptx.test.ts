@@ -4,10 +4,11 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { expect, it, onTestFinished } from 'vitest'
 import { resolveProjectPath } from '#base/paths'
-import { PODIUM_CLI } from '../../packages/cli/test/run-podium.ts'
+import { createProject, PODIUM_CLI } from '../../packages/cli/test/run-podium.ts'
 import { parsePng, readPixelRows } from '../../packages/formats/src/images/png-pixels.ts'
 import { stripImageMetadata } from '../../packages/formats/src/images/strip-metadata.ts'
 import { createTemplateParts, zipTemplate } from '../../packages/formats/test/pptx/create-template.ts'
+import { expectOrbitSlides, ORBIT_FILES } from '../../packages/formats/test/pptx/orbit-article.ts'
 import { expectPondSlides, POND_ARTICLE } from '../../packages/formats/test/pptx/pond-article.ts'
 import {
   findAll,
@@ -290,6 +291,13 @@ it('converts pictures to animated shapes in a dark template, and exposes nothing
 
   expect(flow!.images).toHaveLength(1)
   expect(stderr).toMatch(/a\.md:\d+: notice: a picture on slide 7 has a gradient/)
+})
+
+it('makes an image only of a shape with an effect, and starts a slide at each move', async () => {
+  const folder = createProject(ORBIT_FILES)
+  await runCommand(process.execPath, [PODIUM_CLI, 'export', join(folder, 'sky.md'), '--format=pptx', '--notes'])
+
+  expectOrbitSlides(await readFile(join(folder, 'sky.pptx')))
 })
 
 it('exports static slides with --with-clicks and --no-steps, and a drawing with too many shapes as an image', async () => {

@@ -7,6 +7,7 @@ import {
   HIDE_CONTENT_CSS,
   HIDE_TEXT_CSS,
   listPageNotes,
+  readPrintedSteps,
   readSlide,
   readTheme,
   SLIDE_BOX,
@@ -24,6 +25,8 @@ interface ConvertedSlide {
   /** Of the page. It starts with the slide's number. */
   id: string
   slide: PptxSlide
+  /** On a slide's first page: the step that each of its pages shows. */
+  steps: number[]
   isComplete: boolean
   /** One of our pictures is an image instead of shapes. */
   hasImage: boolean
@@ -37,7 +40,7 @@ function createPlaceholder({ box, alt }: ImageRegion, theme: PptxTheme): Shape {
 }
 
 async function convertSlide(page: Element, ids: string[], css: string, theme: PptxTheme): Promise<ConvertedSlide> {
-  const { needsBackdrop, obstacles, longLinks, ...content } = readSlide(page, ids, true)
+  const { needsBackdrop, obstacles, longLinks, ...content } = await readSlide(page, ids, true)
   let isComplete = page.querySelector('.missing-scene') === null
   let withText: Promise<HTMLImageElement> | undefined
   let withoutText: typeof withText
@@ -68,6 +71,7 @@ async function convertSlide(page: Element, ids: string[], css: string, theme: Pp
   )
   const converted = {
     id: page.id,
+    steps: readPrintedSteps(page),
     slide: { ...content, shapes },
     isComplete,
     hasImage: obstacles.length > 0,
@@ -104,7 +108,7 @@ export async function savePptx({
   // Its own name keeps the private file apart from the one to hand out.
   const name = article.name.replace(/\.\w+$/, '') + (withNotes ? '-notes' : '')
   const theme = readTheme()
-  const converted = await withPrintedSlides(async (container, css) => {
+  const convertPages = async (container: HTMLElement, css: string): Promise<ConvertedSlide[]> => {
     const slideIds = sources.map((_, index) => `${index + 1}-page`)
     linkPages(container, slideIds)
     addAnswerPages([...container.children])
@@ -113,13 +117,14 @@ export async function savePptx({
     const results: ConvertedSlide[] = []
     for (const page of pages) results.push(await convertSlide(page, ids, css, theme))
     return results
-  })
+  }
+  const converted = await withPrintedSlides(convertPages, { printsVersions: true })
   const notes = sources.flatMap(({ note, frontmatter }, index) => {
-    // A slide has a second page only for its answer, which follows the choices.
+    // Without steps, a slide has a second page only for its answer, which follows the choices.
     const pages = converted.filter(({ id }) => Number.parseInt(id) === index + 1)
     return listPageNotes(
       note,
-      pages.map(() => Number(frontmatter.itemClicks ?? 0)),
+      pages.map((_, page) => pages[0]!.steps[page] ?? Number(frontmatter.itemClicks ?? 0)),
     )
   })
   const slides = converted.map(({ slide }, index) =>

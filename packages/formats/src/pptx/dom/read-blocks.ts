@@ -277,12 +277,16 @@ export function readCode(pre: Element, context: SlideContext): TextShape {
 
   const hasNumbers = pre.closest('.slidev-code-line-numbers') !== null
   const start = Number(style.getPropertyValue('--start') || 1)
-  const digits = String(start + paragraphs.length - 1).length
+  const lines = pre.querySelectorAll('code > .line')
+  const digits = String(start + Math.max(lines.length, paragraphs.length) - 1).length
   const signs = pre.querySelector('.sign')?.textContent.length ?? 0
   for (const [index, paragraph] of paragraphs.entries()) {
     const code = paragraph.runs.map(({ text }) => text).join('')
-    const number = hasNumbers ? `${String(start + index).padStart(digits)}  ` : ''
+    const line = lines[index] ?? pre
+    const number = hasNumbers && isVisible(line) ? `${String(start + index).padStart(digits)}  ` : ''
     if (number) paragraph.runs.unshift({ ...blank, text: number })
+    // PowerPoint can't animate an empty paragraph.
+    if (number || code.trim()) paragraph.click = context.readClick(line)
 
     // Any line may wrap once the text is edited, or in another font.
     const columns = number.length + signs + getHangingIndent(code.slice(signs))

@@ -4,6 +4,7 @@ import type { PaintedPart } from './picture/types.ts'
 import type { SlideContext } from './read-blocks.ts'
 import type { ImageRegion } from './read-region.ts'
 import { inflateBox, intersectBoxes } from '../boxes.ts'
+import { drawEffects } from './picture/draw-effects.ts'
 import { findHiddenParts } from './picture/find-hidden-parts.ts'
 import { readPaintedParts } from './picture/read-painted-parts.ts'
 import { toPictureParts } from './picture/to-picture-parts.ts'
@@ -42,18 +43,18 @@ export function isOurPicture(element: Element): boolean {
 }
 
 /** Returns the parts, or what keeps them from becoming shapes. */
-function tryReadParts(element: Element, { slide, readClick }: SlideContext): PaintedPart[] | string {
+async function tryReadParts(element: Element, { slide, readClick }: SlideContext): Promise<PaintedPart[] | string> {
   try {
     const parts = readPaintedParts(element, slide, readClick)
     const count = parts.filter(({ type }) => type !== 'glyph').length
-    return count > MAX_SHAPES ? `more than ${MAX_SHAPES} shapes` : parts
+    return count > MAX_SHAPES ? `more than ${MAX_SHAPES} shapes` : await drawEffects(parts)
   } catch (error) {
     if (error instanceof UnsupportedPaintError) return error.message
     throw error
   }
 }
 
-function readFigure({ element, region }: Figure, figures: Figure[], context: SlideContext) {
+async function readFigure({ element, region }: Figure, figures: Figure[], context: SlideContext) {
   if (element.matches(LABELS)) return tryReadParts(element, context)
   if (!isOurPicture(element)) return undefined
 
@@ -64,8 +65,8 @@ function readFigure({ element, region }: Figure, figures: Figure[], context: Sli
 }
 
 /** Reads what remains of a slide without its marked content. Text there comes from an author's own layer. */
-function readDecoration(context: SlideContext): PaintedPart[] | undefined {
-  const parts = tryReadParts(context.slide, context)
+async function readDecoration(context: SlideContext): Promise<PaintedPart[] | undefined> {
+  const parts = await tryReadParts(context.slide, context)
   const isAuthorText = (part: PaintedPart) => part.type === 'glyph' && !part.owner.closest('.podium')
   return typeof parts === 'string' || parts.some(isAuthorText) ? undefined : parts
 }
@@ -81,13 +82,19 @@ function isLabelList(alt: string, element: Element): boolean {
 }
 
 /** Call it after the slide's text is marked as exported. */
-export function readPictures(figures: Figure[], background: string, context: SlideContext): SlidePictures {
-  const results = figures.map(figure => ({ ...figure, parts: readFigure(figure, figures, context) }))
+export async function readPictures(
+  figures: Figure[],
+  background: string,
+  context: SlideContext,
+): Promise<SlidePictures> {
+  const results = await Promise.all(
+    figures.map(async figure => ({ ...figure, parts: await readFigure(figure, figures, context) })),
+  )
   const images = results.filter(({ parts }) => !Array.isArray(parts))
   const pictures = results.flatMap(({ parts, ...figure }) => (Array.isArray(parts) ? { figure, parts } : []))
   for (const { element, parts } of results) markExported(element, Array.isArray(parts) ? 'text' : 'image')
 
-  const decoration = readDecoration(context)
+  const decoration = await readDecoration(context)
   const painted = [decoration ?? [], ...pictures.map(({ parts }) => parts)].flat()
   const { hidden, coveringClick } = findHiddenParts(painted, background)
   const toPicture = (parts: PaintedPart[], figure?: Figure): Picture => {

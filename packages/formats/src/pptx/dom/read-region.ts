@@ -21,6 +21,9 @@ export interface ImageRegion extends Animated {
 /** Keeps strokes and shadows that extend beyond an element. */
 export const REGION_MARGIN = 4
 
+/** Their boxes include what is cut away, or differ between the pages of a slide. */
+const LOOSE_PARTS = 'image, [data-effect], [data-move]'
+
 /** Sets `data-pptx`, which lets a style sheet hide what is exported separately. */
 export function markExported(element: Element, kind: 'text' | 'image'): void {
   element.setAttribute('data-pptx', kind)
@@ -60,8 +63,7 @@ function getPaintedRect(element: Element): DOMRect {
   }
   const rects = [element, ...element.querySelectorAll('*:not(svg *, .katex *)')]
     .flatMap(child => (hasVisibleOverflow(child) ? [child, ...child.children] : [child]))
-    // A photo's box includes what is cropped away.
-    .filter(child => !child.matches('.svg-drawing image'))
+    .filter(child => !child.matches(`.svg-drawing :is(${LOOSE_PARTS}, :has(${LOOSE_PARTS}))`))
     .filter(child => isVisible(child) && !child.closest('[data-pptx]'))
     .map(child => child.getBoundingClientRect())
     .filter(({ width, height }) => width > 0 && height > 0)

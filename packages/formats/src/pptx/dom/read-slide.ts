@@ -10,7 +10,7 @@ import type { LinkResolver } from './read-runs.ts'
 import { encodeTarget, MAX_LINK_LENGTH } from '../xml/text-xml.ts'
 import { getBackground, getFill, isVisible, parsePixels, toBox, toHexColor } from './measure.ts'
 import { isRegularTable, readCode, readTable, readTextBlocks } from './read-blocks.ts'
-import { readPageClicks, STATIC_PAGE } from './read-clicks.ts'
+import { readPageClicks, removeEarlyHighlights, STATIC_PAGE } from './read-clicks.ts'
 import { isOurPicture, readPictures, removeClicks } from './read-pictures.ts'
 import { markExported, readInlineRegion, readLinkAreas, readRegion } from './read-region.ts'
 import { listNonTextElements } from './read-runs.ts'
@@ -164,11 +164,13 @@ export function getSlideKind(slide: Element): SlideKind {
  * @param pageIds the element IDs of all exported pages, in order
  * @param isAnimated whether what is new since the previous page enters on clicks
  */
-export function readSlide(slide: Element, pageIds: string[], isAnimated: boolean): SlideContent {
+export async function readSlide(slide: Element, pageIds: string[], isAnimated: boolean): Promise<SlideContent> {
   // An image in a text must not cover its letters, and one in a table must not be covered by its cell.
   const behind: SlideContent['shapes'] = []
   const inFront: SlideContent['shapes'] = []
   const { readClick, openingClick } = isAnimated ? readPageClicks(slide) : STATIC_PAGE
+  removeEarlyHighlights(slide, { readClick, openingClick })
+
   const longLinks = new Set<string>()
   const context: SlideContext = {
     slide,
@@ -186,7 +188,7 @@ export function readSlide(slide: Element, pageIds: string[], isAnimated: boolean
   const footer = root ? readFooter(context) : { shapes: [] }
   const content = [...(root ? readElement(root, context) : readFigure(slide, context)), ...footer.shapes]
   const figures = content.filter(shape => shape.type === 'figure')
-  const { shapes: pictures, coveringClick, ...rest } = readPictures(figures, background, context)
+  const { shapes: pictures, coveringClick, ...rest } = await readPictures(figures, background, context)
 
   // Pictures go behind the text, because an illustration may fill the slide.
   const shapes = [...pictures, ...behind, ...content.filter(shape => shape.type !== 'figure'), ...inFront]

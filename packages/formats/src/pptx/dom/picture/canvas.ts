@@ -1,5 +1,7 @@
+import type { Point } from '#base/geometry'
 import type { Box, MediaFile, Paint } from '../../types.ts'
 import type { MeasuredPath, Photo } from './types.ts'
+import { getBounds } from '../../boxes.ts'
 
 /** Device pixels per pixel of the slide, as in a screenshot. */
 const SCALE = 2
@@ -28,6 +30,21 @@ function toDevicePixels({ x, y, width, height }: Box): Box {
 export function readPixels(pen: Pen, area: Box): ImageData {
   const { x, y, width, height } = toDevicePixels(area)
   return pen.getImageData(x, y, width, height)
+}
+
+/** Returns the part of a canvas's area that isn't fully transparent. */
+export function findPaintedBox(pen: Pen, area: Box): Box | undefined {
+  const { data, width, height } = pen.getImageData(0, 0, pen.canvas.width, pen.canvas.height)
+  const ends: Point[] = []
+
+  for (let y = 0; y < height; y++) {
+    const row = new Uint32Array(data.buffer, 4 * width * y, width)
+    const first = row.findIndex(Boolean)
+    if (first >= 0) ends.push([first, y], [row.findLastIndex(Boolean) + 1, y + 1])
+  }
+
+  const corners = ends.map(([x, y]): Point => [area.x + x / SCALE, area.y + y / SCALE])
+  return corners.length > 0 ? getBounds(corners) : undefined
 }
 
 function applyPaint(pen: Pen, { color, opacity = 1 }: Paint): void {

@@ -1,7 +1,7 @@
 /** An image hides what is covered or invisible. Shapes would expose it, so it is left out. */
 import type { Box } from '../../types.ts'
 import type { Pen } from './canvas.ts'
-import type { Glyph, PaintedPart } from './types.ts'
+import type { Glyph, PaintedPart, Photo } from './types.ts'
 import { getCenter, inflateBox, intersectBoxes, SLIDE_BOX } from '../../boxes.ts'
 import { createCanvas, drawPart, MIN_COVERING_ALPHA, readPixels } from './canvas.ts'
 import { flattenPhoto } from './flatten-photo.ts'
@@ -63,6 +63,10 @@ function listInvisibleGlyphs(parts: PaintedPart[], background: string): Glyph[] 
   return invisible
 }
 
+function isPhoto(part: PaintedPart): part is Photo & { isShape?: false } {
+  return part.type === 'photo' && !part.isShape
+}
+
 function isArea(part: PaintedPart): boolean {
   const isLarge = Math.max(part.box.width, part.box.height) > MAX_ARROWHEAD_SIZE
   return part.type === 'photo' || (part.type === 'path' && part.fill !== undefined && isLarge)
@@ -75,7 +79,7 @@ function createCover(): Pen {
 function findCoveringClick(part: PaintedPart, later: PaintedPart[]): number {
   const touching = later.filter(other => other.type !== 'glyph' && intersectBoxes(other.box, part.box))
   // A photo keeps no trace of a line.
-  const covers = touching.filter(other => part.type !== 'photo' || isArea(other))
+  const covers = touching.filter(other => !isPhoto(part) || isArea(other))
   return Math.max(0, ...covers.map(({ click = 0 }) => (click === part.click ? 0 : click)))
 }
 
@@ -93,13 +97,13 @@ export interface HiddenParts {
 export function findHiddenParts(parts: PaintedPart[], background: string): HiddenParts {
   const hidden = new Set<PaintedPart>(listInvisibleGlyphs(parts, background))
   const covers = { all: createCover(), areas: createCover() }
-  const hasPhoto = parts.some(({ type }) => type === 'photo')
+  const hasPhoto = parts.some(isPhoto)
 
   let coveringClick = 0
   for (const [index, part] of [...parts.entries()].toReversed()) {
     const isHidden = isCovered(part, covers.all)
     if (isHidden) hidden.add(part)
-    if (isHidden || (part.type === 'photo' && flattenPhoto(part, covers)))
+    if (isHidden || (isPhoto(part) && flattenPhoto(part, covers)))
       coveringClick = Math.max(coveringClick, findCoveringClick(part, parts.slice(index + 1)))
     if (part.type === 'glyph') continue
 

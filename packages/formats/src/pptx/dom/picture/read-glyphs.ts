@@ -3,7 +3,7 @@ import type { Box, Paint, TextPart, TextRun } from '../../types.ts'
 import type { Glyph, PaintContext } from './types.ts'
 import { getCenter, rotatePoint, uniteBoxes } from '../../boxes.ts'
 import { getScale, measureFallbackWidth, parsePixels, toPaint } from '../measure.ts'
-import { getMatrixScale, getSlideMatrix, readPaint } from './read-svg-shape.ts'
+import { getSlideMatrix, readPaint } from './read-svg-shape.ts'
 import { UnsupportedPaintError } from './types.ts'
 
 const MIN_BOLD_WEIGHT = 600
@@ -68,10 +68,13 @@ export function readGlyphs(node: Text, context: PaintContext): Glyph[] {
   const matrix = svg instanceof SVGGraphicsElement ? getSlideMatrix(svg, context) : undefined
   const paint =
     parent instanceof SVGElement ? readPaint(css, 'fill', context.opacity) : toPaint(css.color, context.opacity)
-  const style = paint && readTextStyle(css, matrix ? getMatrixScale(matrix) : getScale(parent), paint)
+  const scale = matrix ? Math.min(Math.hypot(matrix.a, matrix.b), Math.hypot(matrix.c, matrix.d)) : getScale(parent)
+  const style = paint && readTextStyle(css, scale, paint)
   if (!style || style.size! < MIN_FONT_SIZE) return []
 
-  if (matrix && Math.hypot(matrix.a - matrix.d, matrix.b + matrix.c) > getMatrixScale(matrix) * MAX_DISTORTION)
+  // PowerPoint can't distort text. A label that a move distorts keeps its own proportions, and stays editable.
+  const isDistorted = matrix && Math.hypot(matrix.a - matrix.d, matrix.b + matrix.c) > scale * MAX_DISTORTION
+  if (isDistorted && !parent.closest('.svg-drawing [data-move]'))
     throw new UnsupportedPaintError('mirrored, skewed or stretched text')
 
   // A halo keeps the lines behind a label away from its letters.
@@ -79,7 +82,7 @@ export function readGlyphs(node: Text, context: PaintContext): Glyph[] {
 
   const owner = findOwner(parent)
   const align = readAlignment(owner)
-  const rotation = matrix ? Math.round((Math.atan2(matrix.b, matrix.a) * 180) / Math.PI) : 0
+  const rotation = matrix ? Math.round((Math.atan2(-matrix.c, matrix.d) * 180) / Math.PI) : 0
   const range = new Range()
 
   return [...new Intl.Segmenter().segment(node.data)].flatMap(({ segment, index }): Glyph[] => {

@@ -1,9 +1,10 @@
 /** Lists what an element and its descendants paint, whether they are SVG or HTML. */
 import type { Box } from '../../types.ts'
 import type { ClickReader } from '../read-clicks.ts'
-import type { Glyph, MeasuredPath, PaintContext, PaintedPart } from './types.ts'
+import type { Effect, Glyph, MeasuredPath, PaintContext, PaintedPart } from './types.ts'
 import { containsBox, getCenter, inflateBox, intersectBoxes, SLIDE_BOX } from '../../boxes.ts'
 import { getFill, getScale, toPaint } from '../measure.ts'
+import { readEffect } from './draw-effects.ts'
 import { measurePseudoElement, readCssBox } from './read-css-box.ts'
 import { readGlyphs, readTextStyle } from './read-glyphs.ts'
 import { readPhoto, readSvgShape } from './read-svg-shape.ts'
@@ -11,6 +12,8 @@ import { UnsupportedPaintError } from './types.ts'
 
 /** What is never painted where it stands, and what is exported separately. */
 const SKIPPED = 'defs, marker, symbol, clipPath, mask, pattern, title, desc, style, .sr-only, [data-pptx]'
+/** The compiler puts no text in them. */
+const EFFECTS = '.svg-drawing g[data-effect]'
 const UNSUPPORTED_ELEMENTS = {
   'a formula': '.katex, math',
   'an image': 'img, canvas, video, iframe, object, embed, image:not(.svg-drawing *)',
@@ -134,7 +137,7 @@ function createChildContext(element: Element, style: CSSStyleDeclaration, contex
   return isIcon && !context.icon ? { ...context, icon: context.countIcon() } : context
 }
 
-function readElement(element: Element, inherited: WalkContext): PaintedPart[] {
+function readElement(element: Element, inherited: WalkContext): (PaintedPart | Effect)[] {
   if (element.matches(SKIPPED)) return []
 
   const style = getComputedStyle(element)
@@ -146,6 +149,8 @@ function readElement(element: Element, inherited: WalkContext): PaintedPart[] {
   if (isPainted) assertSupported(element, style)
 
   const context = { ...inherited, opacity, click: inherited.readClick(element) }
+  if (element.matches(EFFECTS)) return isPainted ? readEffect(element as SVGGElement, context) : []
+
   const inner = createChildContext(element, style, context)
   const readPseudo = (name: string) =>
     element instanceof HTMLElement ? applyClip(readPseudoElement(element, name, inner), inner) : []
@@ -176,7 +181,7 @@ function inheritContext(element: Element, slide: Element, context: WalkContext):
  * @returns the parts, from back to front
  * @throws {UnsupportedPaintError} if shapes would look different
  */
-export function readPaintedParts(element: Element, slide: Element, readClick: ClickReader): PaintedPart[] {
+export function readPaintedParts(element: Element, slide: Element, readClick: ClickReader): (PaintedPart | Effect)[] {
   let icons = 0
   const origin = slide.getBoundingClientRect()
   const context = { origin, opacity: 1, clip: SLIDE_BOX, readClick, markers: [], countIcon: () => ++icons }

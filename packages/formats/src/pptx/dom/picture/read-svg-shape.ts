@@ -17,11 +17,11 @@ export function getSlideMatrix(element: SVGGraphicsElement, { origin }: PaintCon
   return new DOMMatrix([a, b, c, d, e - origin.x, f - origin.y])
 }
 
-export function getMatrixScale({ a, b, c, d }: DOMMatrix): number {
+function getMatrixScale({ a, b, c, d }: DOMMatrix): number {
   return Math.sqrt(Math.abs(a * d - b * c))
 }
 
-function transformBox(box: Box, matrix: DOMMatrix): Box {
+export function transformBox(box: Box, matrix: DOMMatrix): Box {
   const corners = listCorners(box).map(([x, y]) => matrix.transformPoint({ x, y }))
   return getBounds(corners.map(({ x, y }): Point => [x, y]))
 }

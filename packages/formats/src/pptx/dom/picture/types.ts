@@ -18,6 +18,18 @@ export interface Photo extends Animated {
   box: Box
   /** Only its visible pixels. */
   canvas: HTMLCanvasElement
+  /** It shows a shape with an effect. Like any shape, it stays whole where it is partly covered. */
+  isShape?: boolean
+}
+
+/** A drawing's shape with a gradient, a filter or a clip, which has yet to be drawn. */
+export interface Effect extends Animated {
+  type: 'effect'
+  element: SVGGElement
+  matrix: DOMMatrix
+  /** It paints nothing outside this. */
+  box: Box
+  opacity: number
 }
 
 export type PaintedPart = MeasuredPath | Glyph | Photo

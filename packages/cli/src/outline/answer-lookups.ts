@@ -1,11 +1,12 @@
 /** An article can contain instructions, so a model's answer gets only what its prompt has shown. */
-import type { ImageLookup } from '#compiler'
-import type { Allowlist, Refusal, RefusalFinder } from '#compiler/outline'
+import type { ImageLookup, PartLookup } from '#compiler'
+import type { Allowlist, Outline, Refusal, RefusalFinder } from '#compiler/outline'
 import type { LoadedArticle } from '../deck/cited-article.ts'
 import type { DeckLookups } from '../deck/create-lookups.ts'
 import type { OutlineTarget } from './outline-target.ts'
 import { ArticleError } from '#compiler'
-import { listOutlineRequests, readOutline } from '#compiler/outline'
+import { findBlockName, listOutlineRequests, readOutline } from '#compiler/outline'
+import { listMissingParts } from '#diagrams/drawings'
 import extension from '#extension'
 
 type AnswerLookups = Omit<DeckLookups['finders'], 'findFont'>
@@ -34,13 +35,28 @@ export function restrictLookups(
   return {
     findText: () => void refuse(REASONS.file),
     findSlide: () => refuse(REASONS.slide),
-    findImage(url, source, findPhoto) {
-      if (source === undefined) return hasImage(url) ? findImage(url, source, findPhoto) : refuse(REASONS.image)
+    findImage(url, source, access) {
+      if (source === undefined) return hasImage(url) ? findImage(url, source, access) : refuse(REASONS.image)
 
-      const found = findImage(url, source, findPhoto)
+      const found = findImage(url, source, access)
       return 'url' in found && found.drawing ? found : refuse(REASONS.svg)
     },
   }
+}
+
+/** Once the answer is saved, such a `<use>` could find a file, or a part that the prompt has left out. */
+function refuseMissingParts({ drawings }: Outline, file: string): Refusal[] {
+  const findBlock: PartLookup = url => {
+    const name = findBlockName(drawings, url)
+    const block = drawings.get(name)
+    return block && { url: name, file, source: block.source }
+  }
+
+  return [...drawings]
+    .flatMap(([url, { source }]) => listMissingParts({ url, source }, findBlock))
+    .map(href => ({
+      reason: `no code block has the part ${JSON.stringify(href)}. Print its drawing, with every part in use`,
+    }))
 }
 
 /**
@@ -58,13 +74,14 @@ export async function listRefusals(
   const hooks = await extension.loadOutline?.()
 
   try {
-    const { customSlides, requests, links, hasOmittedHtml, hidesContent } = listOutlineRequests(
-      readOutline(text, file)!,
-      {
-        file,
-        ...lookups,
-      },
-    )
+    const outline = readOutline(text, file)!
+    const missingParts = refuseMissingParts(outline, file)
+    if (missingParts.length > 0) return { refusals: missingParts }
+
+    const { customSlides, requests, links, hasOmittedHtml, hidesContent } = listOutlineRequests(outline, {
+      file,
+      ...lookups,
+    })
     for (const path of customSlides) lookups.findSlide(path)
     for (const { config } of requests) {
       if (hooks?.isBuiltInScene(config)) await hooks.requestSceneFiles(config, lookups.findText)

@@ -16,6 +16,7 @@ import { normalizeDrawings } from '#diagrams/drawings'
 import { toProblems } from '../log/format-error.ts'
 import { createRefusalFinder } from './answer-lookups.ts'
 import { compileDraft } from './compile-draft.ts'
+import { exposesPrivateParts } from './exposes-private-parts.ts'
 
 export interface CheckedVersion extends FormattedDraft {
   /** Its errors, its warnings, and the notices that a model can repair. */
@@ -62,6 +63,10 @@ const UNSAFE_MERGE: Rejection = {
       'and write links inline, without definitions or footnotes',
   ],
   summary: 'its markup would change other slides or your private text',
+}
+const EXPOSED_PARTS: Rejection = {
+  reasons: ['a slide shows a drawing of shared parts in a new way. Use its parts as the other drawings do'],
+  summary: 'it would show unused or hidden parts of your drawings',
 }
 
 export function countSlides({ draft }: CheckedDraft): number {
@@ -128,7 +133,7 @@ export async function checkAnswer(
       numbers: previous?.numbers,
       fixedFields,
       findRefusal: createRefusalFinder(target),
-      unverified: original?.failedFacts.flatMap(({ text, isUnverified }) => (isUnverified ? text : [])),
+      unverified: original?.deck.failedFacts.flatMap(({ text, isUnverified }) => (isUnverified ? text : [])),
     },
   )
   if ('reasons' in merged) return merged
@@ -142,6 +147,8 @@ export async function checkAnswer(
     const { message } = shown.problems[0]!
     return { reasons: [message], summary: `it has an error (${message})` }
   }
+
+  if (exposesPrivateParts(checked, target)) return EXPOSED_PARTS
 
   return { ...checked, ...merged, remark: answer.remark, lacksEndMarker: previous ? undefined : answer.lacksEndMarker }
 }

@@ -3,8 +3,6 @@ import type { LoadedArticle } from '../deck/cited-article.ts'
 import type { ArticleSource } from '../deck/project-config.ts'
 import type { Problem } from '../log/format-problems.ts'
 import type { OutlineTarget } from './outline-target.ts'
-import { readFileSync } from 'node:fs'
-import { decodeFile } from '#base/text'
 import { decodeArticle } from '#compiler/inputs'
 import {
   createAllowlist,
@@ -15,11 +13,10 @@ import {
   readDraft,
   readOutline,
 } from '#compiler/outline'
-import { createPhotoLookup } from '#compiler/photos'
-import { printPublicDrawing } from '#diagrams/drawings'
 import { readBytes } from '../deck/read-source.ts'
 import { createRefusalFinder } from './answer-lookups.ts'
 import { compileDraft } from './compile-draft.ts'
+import { createDrawingReader } from './read-author-drawings.ts'
 
 export interface OutlineFile {
   file: string
@@ -48,30 +45,22 @@ export async function readOutlineFile({ article: file, path }: ArticleSource): P
  * @throws {ArticleError} if it is invalid
  */
 export async function loadOriginal(
-  { file, bytes, text }: OutlineFile,
+  { file, bytes, text, outline }: OutlineFile,
   article: LoadedArticle,
 ): Promise<LoadedOriginal> {
   const { deck, lookups, problems } = await compileDraft(text, { article, output: file })
   const { findImage, findText } = lookups.finders
-
-  function readDrawing(url: string, source?: string): ReturnType<typeof printPublicDrawing> {
-    const findPhoto = createPhotoLookup(findImage, article.cited.photoPaths, url)
-    if (source !== undefined) return printPublicDrawing(source, findPhoto)
-
-    const found = findImage(url)
-    const path = 'url' in found ? found.drawing?.file : undefined
-    return path ? printPublicDrawing(decodeFile(readFileSync(path), path), findPhoto) : undefined
-  }
+  const readDrawings = createDrawingReader(outline, { file, deck, cited: article.cited, findImage })
 
   const withAnyLink = { ...createAllowlist(article.cited), hasLink: () => true }
   const findRefusal = createRefusalFinder({ article, output: file, allowlist: withAnyLink })
-  const draft = await readDraft(text, { file, deck, findText, readDrawing, findRefusal })
+  const draft = await readDraft(text, { file, deck, findText, readDrawings, findRefusal })
   const { links } = listOutlineRequests(readOutline(formatPublicDraft(draft).text, file)!, { file })
 
   return {
     draft,
     allowlist: createAllowlist(article.cited, links),
-    original: { file, bytes, failedFacts: deck.failedFacts, verifyMerge: createMergeVerifier(draft, findText) },
+    original: { file, bytes, deck, verifyMerge: createMergeVerifier(draft, findText) },
     minutes: Number(draft.fields.get('minutes') ?? Math.ceil(deck.minutes)),
     problems,
   }

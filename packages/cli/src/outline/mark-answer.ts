@@ -11,7 +11,8 @@ export function markAnswer({ draft, saved }: CheckedDraft, target: OutlineTarget
     .filter(remark => !failedFacts.some(({ slideLine, text }) => slideLine === remark.line && text === remark.text))
     .map(({ text, line }) => ({ text, slideLine: line, isUnverified: false }))
 
-  const authorFacts = target.original?.failedFacts.flatMap(({ text, isUnverified }) => (isUnverified ? [] : text)) ?? []
+  const authorFacts =
+    target.original?.deck.failedFacts.flatMap(({ text, isUnverified }) => (isUnverified ? [] : text)) ?? []
   const facts = failedFacts.filter(({ text, isUnverified }) => isUnverified || !authorFacts.includes(text))
   return markUnverified(draft, saved, [...facts, ...remarks])
 }

@@ -34,6 +34,6 @@ interface OriginalOutline {
   file: string
   /** As they were read. */
   bytes: Uint8Array
-  failedFacts: OutlineDeck['failedFacts']
+  deck: OutlineDeck
   verifyMerge: (draft: Draft) => boolean
 }

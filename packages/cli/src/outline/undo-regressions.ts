@@ -10,6 +10,7 @@ import {
   restoreSections,
 } from '#compiler/outline'
 import { checkDraft } from './check-answer.ts'
+import { exposesPrivateParts } from './exposes-private-parts.ts'
 import { isWorse, weighSections } from './weigh-problems.ts'
 
 function listArticleLines({ article }: OutlineTarget): Set<string> {
@@ -63,5 +64,6 @@ export async function undoRegressions(
   if (target.original && !target.original.verifyMerge(restored)) return undefined
 
   const { shown, saved, numbers } = await checkDraft(restored, target)
-  return saved.compiled && { ...checked, draft: restored, shown, saved, numbers }
+  const undone = { ...checked, draft: restored, shown, saved, numbers }
+  return saved.compiled && !exposesPrivateParts(undone, target) ? undone : undefined
 }

@@ -1,3 +1,4 @@
+import type { OutlineDeck } from '#compiler/outline'
 import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -11,7 +12,7 @@ it.skipIf(process.platform === 'win32')('keeps the copies of a private outline p
   const file = join(folder, 'long.outline.md')
   writeFileSync(file, 'Long', { mode: 0o400 })
 
-  const original = { file, bytes: readFileSync(file), failedFacts: [], verifyMerge: () => true }
+  const original = { file, bytes: readFileSync(file), deck: {} as OutlineDeck, verifyMerge: () => true }
   const files = { output: join(folder, 'short.outline.md'), original }
   const result = saveDotfile(files, 'result', 'Short')
   await saveOutline('Short', files)

@@ -2,10 +2,10 @@
  * Removes what an answer may not request. Only the lookups decide that, whatever the syntax: a part is removed if adding
  * it makes them refuse something.
  */
-import type { FormattedDraft } from '../revision/draft.ts'
+import type { Draft, FormattedDraft } from '../revision/draft.ts'
 import type { Answer } from './read-answer.ts'
 import { visitFences } from '../../parse/scanner/visit-fences.ts'
-import { selectDrawings } from '../drawing-names.ts'
+import { findBlockName, selectDrawings } from '../drawing-names.ts'
 import { formatDrawing, formatPublicDraft } from '../revision/format-draft.ts'
 import { checkField, normalizeKey, SCRIPT_FLAG } from '../revision/frontmatter-fields.ts'
 
@@ -30,7 +30,7 @@ export interface RestrictContext {
   /** Collects what is removed. */
   removals: Removal[]
   /** Those that the answer may show. */
-  drawings?: Answer['drawings']
+  drawings?: Draft['drawings']
 }
 
 /** Podium writes these. */
@@ -110,13 +110,18 @@ async function findRefusedPart(
   return { ...refusal, index: high }
 }
 
+/** A drawing is checked with those whose parts it uses, so it is refused with them. */
 export async function restrictDrawings(
   drawings: Answer['drawings'],
-  { findRefusal, removals }: RestrictContext,
+  { findRefusal, removals, drawings: earlier = new Map() }: RestrictContext,
 ): Promise<Answer['drawings']> {
+  const available = new Map(earlier)
+  for (const [name, source] of drawings) available.set(findBlockName(earlier, name), source)
+
   const kept: Answer['drawings'] = new Map()
   for (const [name, source] of drawings) {
-    const refusal = await findRefusal(formatExcerpt({ drawings: new Map([[name, source]]) }).text)
+    const excerpt = formatExcerpt({ drawings: selectDrawings(available, source).set(name, source) })
+    const refusal = await findRefusal(excerpt.text)
     if (refusal) removals.push({ text: name, reason: refusal.reason, source: formatDrawing(name, source) })
     else kept.set(name, source.trim())
   }

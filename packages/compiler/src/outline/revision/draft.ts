@@ -36,9 +36,14 @@ export interface AuthorSection {
 }
 
 export interface AuthorDrawing {
-  /** Without comments and hidden layers. */
+  /** Without comments, hidden layers and unused parts. */
   source: string
+  fullSource: string
   hasPrivateParts: boolean
+  /** The article shows it too. */
+  isInArticle: boolean
+  /** Applies a new version of `source` to `fullSource`. Unless a slide shows all of it, only its parts count. */
+  merge: (revised: string, isShown: boolean) => string | undefined
   /** Its code block, unless it is a file. */
   block?: string
 }

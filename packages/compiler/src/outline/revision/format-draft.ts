@@ -1,8 +1,9 @@
-import type { AuthorOutline, Draft, DraftSection, FormattedDraft, SlideNumbers } from './draft.ts'
+import type { Draft, DraftSection, FormattedDraft, SlideNumbers } from './draft.ts'
 import { formatOutlineFrontmatter } from '../create-starter.ts'
 import { formatComment, isKept, joinBlocks, splitLines } from './draft.ts'
 import { SCRIPT_FLAG, toYamlValue, updateFrontmatter } from './frontmatter-fields.ts'
 import { formatSavedScript, insertComment, insertScript, replaceScript } from './section-scripts.ts'
+import { isShared, needsNewBlock, restorePrivateParts } from './shared-drawings.ts'
 
 /** A part of the file. `position` is its place in the author's file, if it is unchanged. */
 interface Part {
@@ -76,7 +77,8 @@ export function formatNumberedDraft(draft: Draft, { bySection }: SlideNumbers): 
 }
 
 /** Replaces the code blocks of changed drawings, and optionally removes those that nothing uses any more. */
-function updateBlocks(text: string, { author, drawings }: Draft, lineEnding: string, removesUnused: boolean): string {
+function updateBlocks(text: string, draft: Draft, lineEnding: string, removesUnused: boolean): string {
+  const { author, drawings } = draft
   let updated = text
   for (const [name, { source, block, hasPrivateParts }] of author!.drawings) {
     const current = drawings.get(name)
@@ -84,8 +86,9 @@ function updateBlocks(text: string, { author, drawings }: Draft, lineEnding: str
     const start = block ? updated.lastIndexOf(block) : -1
     if (!block || start < 0 || current === source || (current === undefined && !isRemovable)) continue
 
-    const earlier = hasPrivateParts ? formatComment('Earlier version', block) : ''
-    const replacement = current ? joinBlocks([earlier, formatDrawing(name, current)]) : ''
+    const merged = current && restorePrivateParts(name, draft)
+    const earlier = hasPrivateParts && !merged ? formatComment('Earlier version', block) : ''
+    const replacement = current ? joinBlocks([earlier, formatDrawing(name, merged ?? current)]) : ''
     const before = updated.slice(0, start)
     updated =
       (current ? before : before.trimEnd()) +
@@ -110,11 +113,27 @@ function formatSection(section: DraftSection, draft: Draft, lineEnding: string):
 }
 
 /** A drawing that was a file goes into the outline once it changes. */
-function listAddedDrawings({ drawings }: Draft, author: AuthorOutline): [string, string][] {
-  return [...drawings].filter(([name, source]) => {
-    const original = author.drawings.get(name)
-    return !original?.block && original?.source !== source
-  })
+function listAddedDrawings(draft: Draft): [string, string][] {
+  return [...draft.drawings]
+    .filter(([name]) => !draft.author!.drawings.get(name)?.block && needsNewBlock(name, draft))
+    .map(([name, source]) => [name, restorePrivateParts(name, draft) ?? source])
+}
+
+/** A block below a hidden slide gives no parts, so a heading ends that slide above the blocks that weren't there before. */
+function formatFooter(draft: Draft, lineEnding: string): Part[] {
+  const { footer, sections } = draft.author!
+  // Without the blocks, a chat's remarks between them would be part of the last slide.
+  const hasOnlyBlocks = footer.replace(/^```.+?^```/gms, '').trim() === ''
+  const kept = { text: updateBlocks(footer, draft, lineEnding, hasOnlyBlocks), position: sections.length }
+  const added = createPart(formatDrawings(listAddedDrawings(draft)), lineEnding)
+
+  const last = draft.sections.findLast(({ isDropped }) => !isDropped)!
+  const hasParts = [...draft.drawings.keys()].some(name => isShared(name, draft.drawings))
+  if (last.publicText !== '' || !hasParts) return [kept, added]
+
+  const heading = createPart('# Drawings', lineEnding)
+  if (last.origin !== sections.at(-1) && kept.text.includes('```')) return [heading, kept, added]
+  return added.text ? [kept, heading, added] : [kept]
 }
 
 /** Formats the version to save, which has the author's private parts. */
@@ -124,16 +143,13 @@ export function formatDraft(draft: Draft): FormattedDraft {
 
   const fields = author.hasScriptFlag ? draft.fields : addScriptFlag(draft)
   const lineEnding = author.header.match(RE_LINE_ENDING)![0]
-  // Without the blocks, a chat's remarks between them would be part of the last slide.
-  const hasOnlyBlocks = author.footer.replace(/^```.+?^```/gms, '').trim() === ''
   const { text, starts } = joinParts(
     [
       { text: updateFrontmatter(author.header, author.fields, fields, lineEnding), position: -1 },
       ...sections.map(section => formatSection(section, draft, lineEnding)),
-      { text: updateBlocks(author.footer, draft, lineEnding, hasOnlyBlocks), position: author.sections.length },
-      createPart(formatDrawings(listAddedDrawings(draft, author)), lineEnding),
+      ...formatFooter(draft, lineEnding),
     ],
     lineEnding,
   )
-  return { text, starts: starts.slice(0, -1) }
+  return { text, starts: starts.slice(0, sections.length + 1) }
 }

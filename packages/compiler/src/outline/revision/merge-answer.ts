@@ -7,7 +7,7 @@ import { escapeScripts, extractScript } from '../answer/answer-scripts.ts'
 import { escapeRemarks } from '../answer/remarks.ts'
 import { removeExemptions } from '../answer/remove-exemptions.ts'
 import { removeStraySlides, removeUnnamedDrawings } from '../answer/remove-strays.ts'
-import { restrictDrawings, restrictFields, restrictSlides } from '../answer/restrict-answer.ts'
+import { formatExcerpt, restrictDrawings, restrictFields, restrictSlides } from '../answer/restrict-answer.ts'
 import { findBlockName, findFreeName, mentionsDrawing, renameDrawing } from '../drawing-names.ts'
 import { addClosingSection, convertScriptsToRemarks } from './assign-scripts.ts'
 import { checkEdits } from './check-edits.ts'
@@ -17,6 +17,7 @@ import { getHeading, parseEdits } from './parse-edits.ts'
 import { reorderSections } from './reorder-sections.ts'
 import { formatScript, insertScript, withScript } from './section-scripts.ts'
 import { findVersion, removeUnusedDrawings } from './section-versions.ts'
+import { isShared, renameTakenParts } from './shared-drawings.ts'
 
 export interface MergeOptions {
   /** Those that the model saw. Undefined before the first answer. */
@@ -45,12 +46,13 @@ function isKeptFrom(previous: Draft, section: DraftSection): boolean {
   return hasOnlyNewScript || previous.sections.includes(section)
 }
 
-/** A changed drawing gets a new name if something other than the rewritten slides needs the old one. */
+/** A changed drawing gets a new name if something other than the rewritten slides needs the old one, unless it is shared. */
 function addDrawings(merged: Draft, added: Answer['drawings'], previous: Draft): Draft | Rejection {
   const isReserved = (name: string) => Boolean(previous.author?.isReserved(name))
   const isUnchanged = (section: DraftSection) => isKeptFrom(previous, section)
   const drawings = new Map(previous.drawings)
   const fields = new Map(merged.fields)
+  const newNames = new Map<string, string>()
   let { sections } = merged
 
   for (const [written, source] of added) {
@@ -59,8 +61,9 @@ function addDrawings(merged: Draft, added: Answer['drawings'], previous: Draft):
 
     const users = sections.filter(({ publicText }) => mentionsDrawing(publicText, name))
     const isRewritten = users.some(section => !isUnchanged(section))
-    const isShared = isRewritten && users.some(isUnchanged) && drawings.has(name)
-    if (!isShared && !isReserved(name)) {
+    const isOnKeptSlide = isRewritten && users.some(isUnchanged) && drawings.has(name)
+    const hasParts = previous.drawings.has(name) && isShared(name, previous.drawings)
+    if (hasParts || (!isOnKeptSlide && !isReserved(name))) {
       drawings.set(name, source)
       continue
     }
@@ -72,10 +75,18 @@ function addDrawings(merged: Draft, added: Answer['drawings'], previous: Draft):
 
     const newName = findFreeName(name, other => isReserved(other) || drawings.has(other) || added.has(other))
     drawings.set(newName, source)
+    newNames.set(name, newName)
     if (!isRewritten && fields.has('image')) fields.set('image', renameDrawing(fields.get('image')!, name, newName))
     sections = sections.map(section =>
       isUnchanged(section) ? section : { ...section, publicText: renameDrawing(section.publicText, name, newName) },
     )
+  }
+
+  // The answer's drawings may use parts of a renamed one.
+  for (const [name, newName] of newNames) {
+    for (const [other, source] of drawings) {
+      if (source !== previous.drawings.get(other)) drawings.set(other, renameDrawing(source, name, newName))
+    }
   }
 
   return removeUnusedDrawings({ ...merged, fields, sections, drawings })
@@ -162,7 +173,11 @@ export async function mergeAnswer(
   const edits = isWhole ? written : resolveEdits(written, answer, previous, numbers, removals)
   if ('reasons' in edits) return edits
 
-  const added = await restrictDrawings(answer.drawings, { findRefusal, removals })
+  const added = await restrictDrawings(renameTakenParts(answer.drawings, previous.author), {
+    findRefusal,
+    removals,
+    drawings: previous.drawings,
+  })
   const context = { findRefusal, removals, drawings: new Map([...previous.drawings, ...added]) }
   const fields = new Map([...previous.fields, ...(await restrictFields(answer.fields, context)), ...fixedFields])
 
@@ -174,5 +189,11 @@ export async function mergeAnswer(
 
   const merged = { ...previous, sections, fields: new Map([...fields].filter(([, value]) => value !== '')) }
   const draft = addDrawings(merged, added, previous)
-  return 'reasons' in draft ? draft : { draft, removals, isWhole }
+  if ('reasons' in draft) return draft
+
+  // The answer's own drawings have passed, so this is a kept one that has lost a part.
+  const refusal = added.size > 0 && (await findRefusal(formatExcerpt({ drawings: draft.drawings }).text))
+  if (refusal) return { reasons: [refusal.reason], summary: 'it removes a shared part that a slide still uses' }
+
+  return { draft, removals, isWhole }
 }

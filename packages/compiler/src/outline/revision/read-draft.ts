@@ -2,11 +2,13 @@ import type { TextLookup } from '../../model/compile-options.ts'
 import type { Deck } from '../../model/deck.ts'
 import type { ImageLookup } from '../../model/image-lookup.ts'
 import type { RefusalFinder } from '../answer/restrict-answer.ts'
+import type { DrawingBlock } from '../drawing-blocks.ts'
 import type { AuthorDrawing, AuthorSection, Draft, FormattedDraft } from './draft.ts'
 import type { SectionContent } from './read-contents.ts'
+import { listSlideDrawings } from '../../layout/checks/report-drawings.ts'
 import { listOutlineRequests } from '../answer/list-outline-requests.ts'
 import { formatExcerpt, RE_PLAIN_HEADING } from '../answer/restrict-answer.ts'
-import { findBlockName, findDrawingName, mentionsDrawing } from '../drawing-names.ts'
+import { mentionsDrawing } from '../drawing-names.ts'
 import { hasScriptFlag } from '../frontmatter-keys.ts'
 import { readOutline } from '../read-outline.ts'
 import { splitLines } from './draft.ts'
@@ -16,13 +18,15 @@ import { readContents } from './read-contents.ts'
 import { formatScript } from './section-scripts.ts'
 import { splitOutline } from './split-outline.ts'
 
+/** Returns the valid drawings among some images, and those whose parts they use, by file name. */
+export type AuthorDrawingReader = (urls: string[]) => Map<string, AuthorDrawing>
+
 export interface ReadDraftOptions {
   file: string
   /** The compiled outline. */
   deck: Deck
   findText: TextLookup
-  /** Returns the public version of a drawing's file, or of `source`. Undefined if it isn't a valid drawing. */
-  readDrawing: (url: string, source?: string) => AuthorDrawing | undefined
+  readDrawings: AuthorDrawingReader
   findRefusal: RefusalFinder
 }
 
@@ -46,6 +50,15 @@ function listImageUrls({ text }: FormattedDraft, file: string): string[] {
   return urls
 }
 
+function readBlock(text: string, block?: DrawingBlock): string | undefined {
+  const lines = block && splitLines(text).slice(block.first - 1, block.last)
+  return lines?.join('').trim()
+}
+
+function toSources(drawings: ReadonlyMap<string, AuthorDrawing>): Map<string, string> {
+  return new Map(Array.from(drawings, ([name, { source }]) => [name, source]))
+}
+
 /** Guards against private text that is left, and finds a slide that depends on something which the model doesn't get. */
 function isEquivalent(excerpt: FormattedDraft, original: SectionContent, footnotes: string[]): boolean {
   const contents = readContents(excerpt)
@@ -60,7 +73,7 @@ function isEquivalent(excerpt: FormattedDraft, original: SectionContent, footnot
 
 /** Reads the author's outline for a revision. A slide that an answer couldn't contain becomes a placeholder. */
 export async function readDraft(text: string, options: ReadDraftOptions): Promise<Draft> {
-  const { file, deck, readDrawing, findRefusal } = options
+  const { file, deck, readDrawings, findRefusal } = options
   const outline = readOutline(text, file)!
   const { starts, ...parts } = splitOutline(text, outline, deck, file)
 
@@ -71,29 +84,14 @@ export async function readDraft(text: string, options: ReadDraftOptions): Promis
     return included
   })
 
-  function readNamedDrawing(url: string): [string, AuthorDrawing][] {
-    const name = findDrawingName(url) && findBlockName(outline.drawings, url)
-    if (!name) return []
-
-    const found = outline.drawings.get(name)
-    const block =
-      found &&
-      splitLines(text)
-        .slice(found.first - 1, found.last)
-        .join('')
-        .trim()
-    const drawing = readDrawing(url, found?.source)
-    return drawing ? [[name, { ...drawing, block }]] : []
-  }
-
-  const drawings = new Map<string, AuthorDrawing>()
+  const admittedUrls = new Set<string>()
   /** Returns whether the model may see a slide or a field. If so, it also sees their drawings. */
   async function admit(slides: string, fields = new Map<string, string>()): Promise<boolean> {
-    const used = listImageUrls(formatExcerpt({ slides, fields }), file).flatMap(readNamedDrawing)
-    const sources = new Map(used.map(([name, { source }]) => [name, source]))
+    const urls = listImageUrls(formatExcerpt({ slides, fields }), file)
+    const sources = toSources(readDrawings(urls))
     if (await findRefusal(formatExcerpt({ slides, fields, drawings: sources }).text)) return false
 
-    for (const [name, drawing] of used) drawings.set(name, drawing)
+    for (const url of urls) admittedUrls.add(url)
     return true
   }
 
@@ -122,11 +120,18 @@ export async function readDraft(text: string, options: ReadDraftOptions): Promis
     else sections.push(index === 0 ? { ...section, publicText: '', isPlaceholder: true } : createPlaceholder(section))
   }
 
+  // A shared drawing has the parts of all these slides, and none that only a placeholder uses.
+  const drawings = readDrawings([...admittedUrls])
+  for (const [name, drawing] of drawings) drawing.block = readBlock(text, outline.drawings.get(name))
+
+  const shared = listSlideDrawings(deck.slides).flatMap(({ sharedDrawings = [] }) => sharedDrawings)
   const unseenTexts = [
     parts.header.replace(fields.get('image') ?? '', ''),
     ...sections.map(section => (section.isPlaceholder ? section.text : section.textIfReplaced)),
     parts.footer,
     ...includedTexts,
+    // A placeholder or an unused part may need any of these.
+    ...shared.map(({ url }) => url),
   ]
   const unseenText = [...drawings.values()].reduce(
     (rest, { block = '' }) => rest.replace(block.replace(/\r\n?/g, '\n'), ''),
@@ -137,7 +142,7 @@ export async function readDraft(text: string, options: ReadDraftOptions): Promis
     source: outline.source,
     fields,
     sections: sections.map(origin => ({ origin, publicText: origin.publicText, script: origin.script?.publicText })),
-    drawings: new Map([...drawings].map(([name, { source }]) => [name, source])),
+    drawings: toSources(drawings),
     author: {
       ...parts,
       fields,

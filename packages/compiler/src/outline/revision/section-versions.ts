@@ -1,8 +1,9 @@
 /** Follows a slide from one draft to the next, and goes back to its earlier version. */
 import type { Draft, DraftSection } from './draft.ts'
 import { findAbridgedLine, findAbridgedShapes, findAbridgedSpeech } from '../answer/find-abridgement.ts'
-import { selectDrawings } from '../drawing-names.ts'
+import { mentionsDrawing, selectDrawings } from '../drawing-names.ts'
 import { listLostBlocks } from './list-losses.ts'
+import { isShared } from './shared-drawings.ts'
 
 /** Finds the version that a section has in another draft. */
 export function findVersion({ origin, id }: DraftSection, { sections }: Draft): DraftSection | undefined {
@@ -18,12 +19,19 @@ export function selectShownDrawings(section: DraftSection, draft: Draft): Map<st
   return selectDrawings(draft.drawings, getShownText(section, draft))
 }
 
-/** Whether the audience sees the same in another draft. */
-export function isUnchangedIn(section: DraftSection, draft: Draft, otherDraft: Draft): boolean {
+/** Whether the audience sees the same in another draft, or only other versions of its shared parts. */
+export function isUnchangedIn(
+  section: DraftSection,
+  draft: Draft,
+  otherDraft: Draft,
+  { ignoresParts = false }: { ignoresParts?: boolean } = {},
+): boolean {
   const other = findVersion(section, otherDraft)
   if (!other || getShownText(section, draft) !== getShownText(other, otherDraft)) return false
 
-  return [...selectShownDrawings(section, draft)].every(([name, source]) => otherDraft.drawings.get(name) === source)
+  return [...selectShownDrawings(section, draft)].every(
+    ([name, source]) => otherDraft.drawings.get(name) === source || (ignoresParts && isShared(name, draft.drawings)),
+  )
 }
 
 export function removeUnusedDrawings(draft: Draft): Draft {
@@ -53,16 +61,27 @@ export function describeOmission(
   return loss && `has nothing usable in place of ${loss}`
 }
 
+/** A corrected part stays for the other slides, unless it is all that has changed on this one. */
+function keepsCorrection(name: string, section: DraftSection, draft: Draft, earlierDraft: Draft): boolean {
+  const isOwn = mentionsDrawing(getShownText(section, draft), name)
+  return !isOwn && !isUnchangedIn(section, draft, earlierDraft, { ignoresParts: true })
+}
+
 /** Gives some sections their earlier version, with its drawings. */
 export function restoreSections(draft: Draft, restored: DraftSection[], earlierDraft: Draft): Draft {
   const fields = new Map(draft.fields)
   const drawings = new Map(draft.drawings)
+  const others = draft.sections.filter(section => !restored.includes(section))
+  const usedElsewhere = selectDrawings(drawings, others.map(section => getShownText(section, draft)).join('\n'))
 
   const sections = draft.sections.map((section, index) => {
     if (!restored.includes(section)) return section
 
     const earlier = findVersion(section, earlierDraft)!
-    for (const [name, source] of selectShownDrawings(earlier, earlierDraft)) drawings.set(name, source)
+    for (const [name, source] of selectShownDrawings(earlier, earlierDraft)) {
+      const isSharedPart = usedElsewhere.has(name) && isShared(name, earlierDraft.drawings)
+      if (!isSharedPart || !keepsCorrection(name, section, draft, earlierDraft)) drawings.set(name, source)
+    }
     if (index > 0) return earlier
 
     const image = earlierDraft.fields.get('image')

@@ -5,6 +5,7 @@ import { isKept } from './draft.ts'
 import { formatDraft, formatPublicDraft } from './format-draft.ts'
 import { readContents } from './read-contents.ts'
 import { hasNewScript } from './section-scripts.ts'
+import { isRedrawn, isShared, needsNewBlock, restorePrivateParts } from './shared-drawings.ts'
 
 function isSubset(items: string[], ...lists: (string[] | undefined)[]): boolean {
   const allowed = new Set(lists.flat())
@@ -22,6 +23,12 @@ export function createMergeVerifier(original: Draft, findText: TextLookup): (dra
     requests.add(url)
     return findText(url, callbacks)
   })
+
+  /** Only a correction to a shared part may reach what the model doesn't see. */
+  function mayChange(name: string, draft: Draft): boolean {
+    const hasParts = [original, draft].some(({ drawings }) => isShared(name, drawings))
+    return !author.isReserved(name) || !isRedrawn(name, draft) || (hasParts && author.drawings.has(name))
+  }
 
   function verify(draft: Draft): boolean {
     let hasNewRequest = false
@@ -47,10 +54,12 @@ export function createMergeVerifier(original: Draft, findText: TextLookup): (dra
     const names = new Set([...before.drawings.keys(), ...after.drawings.keys(), ...draft.drawings.keys()])
     const areDrawingsIntact = [...names].every(name => {
       const source = draft.drawings.get(name)
-      const isUnchanged = source === author.drawings.get(name)?.source || author.isReserved(name)
-      return isUnchanged
-        ? after.drawings.get(name) === before.drawings.get(name)
-        : source === undefined || after.drawings.get(name) === source
+      const saved = after.drawings.get(name)
+      if (needsNewBlock(name, draft))
+        return mayChange(name, draft) && saved === (restorePrivateParts(name, draft) ?? source)
+
+      const isRemovable = source === undefined && author.drawings.has(name) && !author.isReserved(name)
+      return isRemovable || saved === before.drawings.get(name)
     })
 
     const areFootnotesIntact = isSubset(after.footnotes, before.footnotes, shown.footnotes)

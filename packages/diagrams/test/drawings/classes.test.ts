@@ -136,3 +136,17 @@ describe('ink', () => {
     expect(check(text, radius)[0]?.message).toContain('leaves its box')
   })
 })
+
+describe('sharp', () => {
+  it.each([
+    ['', 'class="blurred" data-class="2: sharp; 3: blurred"', ['data-until="1"', 'data-since="3"']],
+    ['data-class="2: sharp"', 'class="blurred"', ['data-until="1"']],
+    ['data-class="1: sharp"', 'data-class="2: blurred"', ['data-since="2"']],
+    ['class="blurred"', 'data-class="1: sharp"', ['data-until="0"']],
+  ])('ends the blur of <g %s><rect %s>', (group, shape, blurredVersions) => {
+    const lines = draw(`<g ${group}><rect ${shape} ${BOX}/></g>`).svg.split('\n')
+    const blurred = lines.filter(line => line.includes('dr-blurred'))
+
+    expect(blurred).toEqual(blurredVersions.map(range => expect.stringContaining(`<g ${range}>`)))
+  })
+})

@@ -4,6 +4,7 @@ export { checkQuickTime, getPublishedExtension } from './src/images/check-quickt
 export { findContentBounds } from './src/images/content-bounds.ts'
 export type { CropJob } from './src/images/crop-image.ts'
 export { drawCrop, JPEG_QUALITY } from './src/images/crop-image.ts'
+export { isDarkImage } from './src/images/is-dark-image.ts'
 export { hasLightInk } from './src/images/light-ink.ts'
 export { hasExifOrientation, readDisplaySize, wrapOrientedWebp } from './src/images/orient-image.ts'
 export type { CropSource } from './src/images/plan-crop.ts'

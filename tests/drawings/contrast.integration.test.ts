@@ -13,6 +13,7 @@ const ALL_HUES = ['', 'idle', ...HUES]
 const SURFACES = ['line', 'box', 'solid', 'tint', 'group', 'code'].flatMap(kind =>
   ALL_HUES.flatMap(hue => ['', ...TONES].map(tone => `${kind} ${hue} ${tone}`)),
 )
+const FILLS = SURFACES.filter(surface => /^(?:box|solid)/.test(surface))
 const STACKS = [
   ...SURFACES.map(surface => [surface]),
   ...ALL_HUES.map(hue => [`tint ${hue}`, `tint ${hue}`]),
@@ -20,6 +21,11 @@ const STACKS = [
   ...ALL_HUES.map(hue => [`tint ${hue}`, `box ${hue}`]),
   ...ALL_HUES.map(hue => [`box ${hue} dark`, `tint ${hue} dark`]),
   ...ALL_HUES.map(hue => ['group', `tint ${hue}`]),
+  ...FILLS.map(fill => [`${fill} shaded`]),
+  ...['box', 'solid', 'tint', 'solid dark', 'solid shaded'].flatMap(kind =>
+    ALL_HUES.map(hue => ['code', `${kind} ${hue}`]),
+  ),
+  ...HUES.map(hue => ['box blue', `box ${hue}`]),
   ['tint gold', 'tint orange', 'tint green'],
   ['tint blue', 'tint purple', 'tint red'],
 ]
@@ -59,13 +65,13 @@ beforeAll(async () => {
 afterAll(() => browser.close())
 
 /** Runs in the page. Painting resolves mixed and transparent colours. */
-function readColours(paper: string): { name: string; ink: string; surface: string }[] {
+function readColours(paper: string): { name: string; ink: string; surface: string; extremes: string[] }[] {
   const context = document.createElement('canvas').getContext('2d', { willReadFrequently: true })!
   const cache = new Map<string, string>()
 
   function readFill(element: Element): string {
-    const { fill, color } = getComputedStyle(element)
-    return fill.replace('currentcolor', color)
+    const { fill, color, stopColor } = getComputedStyle(element)
+    return element.matches('stop') ? stopColor : fill.replace('currentcolor', color)
   }
 
   function paint(elements: Element[]): string {
@@ -83,10 +89,16 @@ function readColours(paper: string): { name: string; ink: string; surface: strin
     return hex
   }
 
-  return Array.from(document.querySelectorAll('tspan'), span => {
-    const shapes = [...span.closest('svg')!.querySelectorAll('path')]
-    const name = [span, ...shapes].map(({ classList }) => classList.value).join(', ')
-    return { name, ink: paint([span]), surface: paint(shapes) }
+  return [...document.querySelectorAll('svg')].flatMap(svg => {
+    const shapes = [...svg.querySelectorAll('path[class]')]
+    const surface = paint(shapes)
+    // The brightest and the darkest point of a shaded shape.
+    const extremes = Array.from(svg.querySelectorAll('stop[stop-opacity="1"]'), stop => paint([...shapes, stop]))
+
+    return Array.from(svg.querySelectorAll('tspan'), span => {
+      const name = [span, ...shapes].map(({ classList }) => classList.value).join(', ')
+      return { name, ink: paint([span]), surface, extremes }
+    })
   })
 }
 
@@ -107,15 +119,19 @@ describe.each(['paper', 'night', 'journal'] as const)('the %s theme', theme => {
       )
 
       for (const brand of BRANDS) {
-        const tokens = resolveTheme(theme, [brand])[scheme]
-        const sheet = await page.addStyleTag({ content: generateTokenCss(':root, .night', tokens) })
+        const { [scheme]: tokens, dark: night } = resolveTheme(theme, [brand])
+        const content = generateTokenCss(':root', tokens) + generateTokenCss('.night', night)
+        const sheet = await page.addStyleTag({ content })
 
         const colours = await page.evaluate(readColours, tokens[background]!)
         // A token that the next theme lacks would stay in effect.
         await sheet.evaluate(element => (element as Element).remove())
 
-        const weak = colours.filter(({ ink, surface }) => getContrastRatio(ink, surface) < 4.5)
+        const weak = colours.filter(({ ink, surface, extremes }) =>
+          [surface, ...extremes].some(colour => getContrastRatio(ink, colour) < 4.5),
+        )
         expect(colours).toHaveLength(STACKS.length * INKS.length + MARKERS.length)
+        expect(colours.some(({ extremes }) => new Set(extremes).size === 2)).toBe(true)
         expect
           .soft(
             weak.map(({ name }) => name),

@@ -1,3 +1,4 @@
+import type { Image, SKRSContext2D } from '@napi-rs/canvas'
 import type { CropJob } from '#formats/images'
 import { Buffer } from 'node:buffer'
 import { createRequire } from 'node:module'
@@ -11,18 +12,25 @@ const MAX_PIXELS = 100_000_000
 const SVG_LONGEST_SIDE = 3920
 const RE_MARKUP = /^\s*</
 
+function loadCanvas(): typeof import('@napi-rs/canvas') {
+  return createRequire(import.meta.url)('@napi-rs/canvas')
+}
+
+export function createContext(width: number, height: number): SKRSContext2D {
+  return loadCanvas().createCanvas(width, height).getContext('2d')
+}
+
 /**
- * Crops with an optional dependency. It is synchronous, as image lookups are.
+ * Decodes with an optional dependency. It is synchronous, as image lookups are.
  * @throws {Error} if that isn't installed, or the image can't be decoded
  */
-export function cropImage(bytes: Uint8Array, crop: CropJob['crop'], type: CropJob['type']): Uint8Array {
-  const { createCanvas, Image }: typeof import('@napi-rs/canvas') = createRequire(import.meta.url)('@napi-rs/canvas')
+export function decodeImage(bytes: Uint8Array): Image {
+  const image = new (loadCanvas().Image)()
   const text = decodeForSearch(bytes)
   const svgSize = RE_MARKUP.test(text) ? getSvgSize(text) : undefined
   const size = svgSize ?? imageSize(bytes)
   if (size.width * size.height > MAX_PIXELS) throw new Error('the image is too large')
 
-  const image = new Image()
   image.src = Buffer.from(bytes)
   if (!image.complete || image.width === 0) throw new Error("the image can't be decoded")
   if (svgSize) {
@@ -30,7 +38,11 @@ export function cropImage(bytes: Uint8Array, crop: CropJob['crop'], type: CropJo
     image.width = Math.round(size.width * scale)
     image.height = Math.round(size.height * scale)
   }
+  return image
+}
 
-  const { canvas } = drawCrop(image, crop, (width, height) => createCanvas(width, height).getContext('2d'))
+/** @throws {Error} as {@link decodeImage} does */
+export function cropImage(bytes: Uint8Array, crop: CropJob['crop'], type: CropJob['type']): Uint8Array {
+  const { canvas } = drawCrop(decodeImage(bytes), crop, createContext)
   return type === 'image/jpeg' ? canvas.encodeSync('jpeg', 100 * JPEG_QUALITY) : canvas.encodeSync('png')
 }

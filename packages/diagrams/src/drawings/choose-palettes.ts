@@ -1,5 +1,5 @@
 import type { DrawingPart, ShapePart } from './types.ts'
-import { hasColour } from './blend-tints.ts'
+import { isColouredBox } from './blend-tints.ts'
 import { hasDarkPalette, listProbes, listShapesAt, sharesClick } from './find-surfaces.ts'
 import { intersects } from './geometry.ts'
 
@@ -12,7 +12,11 @@ function needsSky({ name, style: { modifiers } }: ShapePart): boolean {
   return modifiers.includes('shaded') || (name === 'circle' && modifiers.includes('glow'))
 }
 
-/** Marks the shapes that lie on a dark panel or photo, and the boxes that hold a shape in another colour. */
+function hasClashingFills(inner: ShapePart, outer: ShapePart): boolean {
+  return isColouredBox(inner) && isColouredBox(outer) && inner.style.hue !== outer.style.hue
+}
+
+/** Marks the shapes that lie on a dark panel or photo, and the nested boxes of different colours. */
 export function choosePalettes(parts: DrawingPart[]): void {
   const shapes = parts.filter(part => part.type === 'shape')
 
@@ -30,8 +34,9 @@ export function choosePalettes(parts: DrawingPart[]): void {
     const [container] = below
     if (container?.kind === 'code' && isDark(container) && needsSky(shape)) container.isOnDark = true
 
-    const isHeld = container !== undefined && below.every(other => other === container)
-    if (isHeld && shape.kind === 'box' && hasColour(style) && style.hue !== container.style.hue)
+    if (container && below.every(other => other === container) && hasClashingFills(shape, container)) {
       container.isContainer = true
+      shape.isContained = true
+    }
   }
 }

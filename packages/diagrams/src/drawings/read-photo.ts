@@ -37,6 +37,7 @@ export function readPhoto(
   element: Element,
   style: PartStyle,
   image: FoundImage,
+  isDark?: boolean,
 ): { part: ShapePart; problems: DrawingProblem[] } {
   const box = readBox(element, image)
 
@@ -70,7 +71,7 @@ export function readPhoto(
       url: image.url,
       wholeUrl: image.wholeUrl,
       hasLightInk: image.hasLightInk,
-      isDark: image.isDark ?? image.hasLightInk,
+      isDark: isDark || image.hasLightInk,
       box,
       whole,
       radius,

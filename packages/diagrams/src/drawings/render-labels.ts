@@ -4,13 +4,15 @@ import type { DrawingPart, IconPart, PartStyle, RenderContext, ShapePart, TextPa
 import { curlApostrophes } from '#compiler/measure'
 import { hasColour, hasStrongFill, isColouredBox } from './blend-tints.ts'
 import { findSurfaces, hasDarkPalette, sharesClick } from './find-surfaces.ts'
-import { getCorners } from './geometry.ts'
+import { getCorners, intersects } from './geometry.ts'
 import { getFont, measureSpans } from './layout-text.ts'
 import { applyPalette, formatClasses, formatPath, getClickAttributes, renderTag, round } from './render-tag.ts'
 
 interface LabelSurface extends Surface {
   /** A coloured box is below the label during some of these clicks. */
   isOnColour?: boolean
+  /** So is a translucent tint. */
+  isOnTint?: boolean
 }
 
 /** Includes braces, which Vue would evaluate. */
@@ -21,9 +23,9 @@ export function chooseInk(
   { hue, tone, size, modifiers }: PartStyle,
   surface: LabelSurface,
 ): (string | false | undefined)[] {
-  const { shape, isOverlap, isOnColour } = surface
+  const { shape, isOverlap, isOnColour, isOnTint } = surface
   if (shape?.kind === 'solid') return ['on-solid', shape.style.hue, shape.style.tone]
-  if (shape?.kind === 'code' && shape.style.hue !== 'idle') return ['on-code', hue, tone]
+  if (shape?.kind === 'code' && shape.style.hue !== 'idle') return ['on-code', hue, tone, isOnTint && 'on-tint']
   if (isOverlap) return ['on-overlap', hue]
 
   const isNote = size === 'small' && !modifiers.includes('bold') && !modifiers.includes('mono')
@@ -149,7 +151,15 @@ export function renderLabels(label: TextPart | IconPart, { parts, nested, clicks
   const surfaces = selectStateSurfaces(findSurfaces(label, parts, clicks), label.style)
   if (surfaces.length === 0) return ''
 
+  const isOnTint = parts.some(
+    part =>
+      part.type === 'shape' &&
+      part.kind === 'tint' &&
+      sharesClick(part.style, label.style) &&
+      intersects(part.bounds, label.bounds),
+  )
+
   return listLabelSurfaces(surfaces, nested)
-    .map(surface => applyPalette(renderLabel(label, surface, clicks), hasDarkPalette(surface.shape)))
+    .map(surface => applyPalette(renderLabel(label, { ...surface, isOnTint }, clicks), hasDarkPalette(surface.shape)))
     .join('\n')
 }

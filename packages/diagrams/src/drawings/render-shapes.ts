@@ -1,5 +1,4 @@
 import type { RenderContext, ShapePart } from './types.ts'
-import { isColouredBox } from './blend-tints.ts'
 import { sharesClick } from './find-surfaces.ts'
 import { containsPoint, getCenter } from './geometry.ts'
 import { blurMarkup, renderBlurredCircle, renderShade } from './render-effects.ts'
@@ -15,13 +14,14 @@ function spansSlide({ name, bounds: { left, top, right, bottom } }: ShapePart): 
 }
 
 function formatShapeClasses(shape: ShapePart, { nested }: RenderContext): string {
-  const { kind, style, lowestTint, isTranslucent, isContainer } = shape
+  const { kind, style, lowestTint, isTranslucent, isContainer, isContained } = shape
 
   return formatClasses(
     kind,
     nested.has(shape) && 'nested',
     (isTranslucent || lowestTint !== undefined) && 'blended',
-    isContainer && isColouredBox(shape) && 'container',
+    isContainer && 'container',
+    isContained && 'contained',
     spansSlide(shape) && 'backdrop',
     style.hue,
     style.tone,
@@ -52,9 +52,9 @@ function chooseLabelClass(shape: ShapePart, { parts }: RenderContext): string | 
 }
 
 function renderOverlay(shape: ShapePart, context: RenderContext): string {
-  const { modifiers } = shape.style
-  // The overlay's edge would outline a blurred shape.
-  if (!modifiers.includes('shaded') || modifiers.includes('blurred')) return ''
+  const { hue, modifiers } = shape.style
+  // The overlay would outline a blurred shape, and fill an empty one.
+  if (!modifiers.includes('shaded') || modifiers.includes('blurred') || hue === 'muted') return ''
 
   return renderShade(shape, chooseLabelClass(shape, context), context.definitions)
 }

@@ -119,6 +119,7 @@ export interface ShapePart extends BasePart {
   isOnDark?: boolean
   /** It holds a box in another colour. */
   isContainer?: boolean
+  isContained?: boolean
   /** It is the first shape of a clipped group, and a later part shades it. */
   hasOverlay?: boolean
   /** Set on that part, which paints nothing else. */

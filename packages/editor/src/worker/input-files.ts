@@ -141,18 +141,20 @@ export class InputFiles {
     if (path === undefined) return undefined
 
     try {
-      return { url: path, file: path, source: decodeText(this.#bytes.get(path)!, path) }
+      return { url, file: path, source: decodeText(this.#bytes.get(path)!, path) }
     } catch (error) {
       if (!(error instanceof ArticleError)) throw error
       return { problem: `names a drawing that can't be read. ${describeInvalidText(error)}` }
     }
   }
 
-  #addDrawing(source: string, file: string, access?: DrawingAccess): FoundImage | undefined {
+  #addDrawing(source: string, file: string, url: string, access?: DrawingAccess): FoundImage | undefined {
     const drawing = resolveDrawing(source, {
       ...access,
       file,
-      findPart: url => this.#findPart(url),
+      url,
+      // A download must not reach the user's files.
+      findPart: isRemoteUrl(url) ? undefined : partUrl => this.#findPart(partUrl),
       isDarkPhoto: url => this.#isDarkPhoto(url),
       hash: text => bytesToHex(sha256(strToU8(text))),
     })
@@ -170,9 +172,9 @@ export class InputFiles {
     return isDarkPhoto(path ? this.#bytes.get(path)! : strToU8(atob(url.slice(url.indexOf(',') + 1)), true))
   }
 
-  #readImage(path: string, access?: DrawingAccess): FoundImage {
+  #readImage(path: string, url: string, access?: DrawingAccess): FoundImage {
     const bytes = this.#bytes.get(path)!
-    const drawing = isDrawingFile(path) && this.#addDrawing(decodeText(bytes, path), path, access)
+    const drawing = isDrawingFile(path) && this.#addDrawing(decodeText(bytes, path), path, url, access)
     return drawing || describeImage(path, bytes)
   }
 
@@ -218,7 +220,9 @@ export class InputFiles {
     return (url, source, access) => {
       if (source !== undefined)
         return (
-          this.#addDrawing(source, url, access) ?? { problem: 'has its own colours. Save its code block as a file' }
+          this.#addDrawing(source, url, url, access) ?? {
+            problem: 'has its own colours. Save its code block as a file',
+          }
         )
 
       if (RE_PDF.test(url) && !isRemoteUrl(url))
@@ -232,11 +236,11 @@ export class InputFiles {
         const { problem, warning } = /\.mov$/i.test(path) ? checkQuickTime(this.#bytes.get(path)!) : {}
         if (problem) return { problem }
 
-        const image = this.#images.get(path) ?? { ...this.#readImage(path), warning }
+        const image = this.#images.get(path) ?? { ...this.#readImage(path, url), warning }
         this.#images.set(path, image)
         const whole = isRemoteUrl(url) ? { ...image, isDownloaded: true } : image
         if (RE_CROP.test(url)) return this.#findCrop(url, path, whole)
-        if (image.drawing) return access && hasReferences(image.drawing) ? this.#readImage(path, access) : image
+        if (image.drawing) return access && hasReferences(image.drawing) ? this.#readImage(path, url, access) : image
 
         found[image.url] = path
         return whole

@@ -325,8 +325,18 @@ describe('examples', () => {
 
   it("passes the guide's", () => {
     const guide = readFileSync(resolveProjectPath('docs/guide/drawings.md'), 'utf8')
-    const deck = compileTalk(FRONTMATTER + createSlide('upload') + findBlock(guide, `${FENCE}svg`))
-    expect(deck).toMatchObject({ warnings: [], notices: [] })
+    const first = compileTalk(FRONTMATTER + createSlide('upload') + findBlock(guide, `${FENCE}svg`))
+    expect(first).toMatchObject({ warnings: [], notices: [] })
+
+    const names = Array.from(guide.matchAll(/^```svg \[(\w+)/gm), ([, name]) => name!)
+    const blocks = names.map(name => `${findBlock(guide, `${FENCE}svg [${name}.`)}\n${FENCE}\n\n`)
+    const shown = names.filter(name => name !== 'parts')
+    const slides = shown.map(name => `## The ${name}\n<!-- from: none -->\n\n![It](${name}.drawing.svg)\n\n`)
+    const deck = compileTalk(FRONTMATTER + slides.join('') + blocks.join(''))
+
+    expect(shown).toEqual(['upload', 'queue', 'moon', 'failover', 'stack'])
+    expect(deck.warnings).toEqual([])
+    expect(deck.notices.map(({ code }) => code)).toEqual(shown.map(() => 'author-addition'))
   })
 })
 

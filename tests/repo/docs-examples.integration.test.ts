@@ -22,6 +22,12 @@ const COPIED_FIXTURES = {
   'rollout.story': 'released/79d6fb1c/lesson/rollout.story',
 }
 
+const DRAWINGS = Object.fromEntries(
+  readFileSync(resolveProjectPath('docs/guide/drawings.md'), 'utf8')
+    .matchAll(/^```svg \[(.+)\]\n([^`]+)/gm)
+    .map(([, name, source]) => [name!, source!]),
+)
+
 /** This guide's examples are one file, which tests/talk/adapting-guide.integration.test.ts compiles. */
 const pages = listPages().filter(page => page !== 'docs/guide/adapting-the-talk.md')
 
@@ -37,7 +43,7 @@ it.each(examples)('compiles $name without a warning, and shows its content', asy
     // A directive needs a heading to apply to, and an article's only heading would be its title.
     'a.md': /^<!--[^>]*-->$/.test(source) || RE_WITHOUT_SLIDE.test(source) ? `## Example\n\n${source}` : source,
     'refs.bib': '@misc{ongaro2014, author = {Diego Ongaro}, title = {Consensus}, year = 2014}',
-    'upload.drawing.svg': '<svg viewBox="0 0 868 330"><rect class="box" width="90" height="90"/></svg>',
+    ...DRAWINGS,
     'try.slide.md': '# Your turn',
     'web.yaml': '{ kind: Pod, metadata: { name: web }, spec: { containers: [{ name: web, image: nginx }] } }',
     'retry.go': 'attempts++\n'.repeat(12),

@@ -19,7 +19,8 @@ beforeAll(async () => {
   await copyFile(createRequire(import.meta.url).resolve(font), join(folder, 'mono.woff2'))
   await copyFile(resolveProjectPath('tests/fixtures/articles/red.png'), join(folder, 'red.png'))
   await copyFile(resolveProjectPath('tests/fixtures/renderers/every-feature.md'), join(folder, 'talk.md'))
-  await copyFile(resolveProjectPath('tests/fixtures/renderers/states.drawing.svg'), join(folder, 'states.drawing.svg'))
+  for (const name of ['states.drawing.svg', 'stack.drawing.svg'])
+    await copyFile(resolveProjectPath(`tests/fixtures/renderers/${name}`), join(folder, name))
   const deck = await compileArticle(join(folder, 'talk.md'), { outDir: join(folder, 'deck') })
   expect(deck.warnings).toEqual([expect.stringContaining('text colour is not kept exactly')])
   entry = deck.entry

@@ -1,5 +1,5 @@
 import type { DrawingPart, PartStyle, ShapePart } from './types.ts'
-import { isOpaque, listProbes, listShapesAt, sharesClick } from './find-surfaces.ts'
+import { isOpaque, listShapesAt, probeBelow, sharesClick } from './find-surfaces.ts'
 import { containsPoint, getCenter, getCorners, interpolate, intersects } from './geometry.ts'
 
 /** Hues that look the same as another. */
@@ -50,9 +50,8 @@ function isPlate(tint: ShapePart, later: DrawingPart[]): boolean {
 }
 
 function isTranslucent(tint: ShapePart, earlier: DrawingPart[], later: DrawingPart[]): boolean {
-  const shapes = earlier.filter(part => intersects(part.bounds, tint.bounds) && sharesClick(part.style, tint.style))
-  const below = listProbes(tint)
-    .flatMap(point => listShapesAt(shapes, point).at(-1) ?? [])
+  const below = probeBelow(tint, earlier)
+    .filter(shape => shape !== undefined)
     .filter(isStrong)
 
   if (below.some(({ kind }) => kind !== 'code' && kind !== 'photo') && isPlate(tint, later)) return false

@@ -1,7 +1,6 @@
 import type { DrawingPart, ShapePart } from './types.ts'
 import { isColouredBox } from './blend-tints.ts'
-import { hasDarkPalette, listProbes, listShapesAt, sharesClick } from './find-surfaces.ts'
-import { intersects } from './geometry.ts'
+import { hasDarkPalette, probeBelow } from './find-surfaces.ts'
 
 function isDark(shape: ShapePart | undefined): boolean {
   return hasDarkPalette(shape) || (shape?.kind === 'code' && shape.style.hue !== 'idle')
@@ -21,11 +20,8 @@ export function choosePalettes(parts: DrawingPart[]): void {
   const shapes = parts.filter(part => part.type === 'shape')
 
   for (const [index, shape] of shapes.entries()) {
-    const { bounds, style, clips, overlaid } = shape
-    const earlier = shapes
-      .slice(0, index)
-      .filter(other => intersects(other.bounds, bounds) && sharesClick(other.style, style))
-    const below = listProbes(shape).map(point => listShapesAt(earlier, point).at(-1))
+    const { clips, overlaid } = shape
+    const below = probeBelow(shape, shapes.slice(0, index))
 
     // Most of a clipped shape may lie outside the panel.
     const host = overlaid ?? clips?.at(-1)

@@ -29,22 +29,26 @@ export function isWithinClips({ clips = [] }: DrawingPart, point: Point): boolea
   return clips.every(clip => containsPoint(clip.outlines, point))
 }
 
-export function listShapesAt(parts: DrawingPart[], point: Point): ShapePart[] {
+function coversPoint(part: DrawingPart, point: Point): part is ShapePart {
   const bounds = { left: point[0], top: point[1], right: point[0], bottom: point[1] }
-  return parts.filter(
-    (part): part is ShapePart =>
-      part.type === 'shape' &&
-      intersects(part.bounds, bounds) &&
-      isOpaque(part) &&
-      containsPoint(part.outlines, point) &&
-      isWithinClips(part, point),
-  )
+  if (part.type !== 'shape' || !intersects(part.bounds, bounds) || !isOpaque(part)) return false
+
+  return containsPoint(part.outlines, point) && isWithinClips(part, point)
 }
 
-/** Returns a shape's centre, and four points around it that are within an ellipse of its size. */
-export function listProbes({ bounds }: ShapePart): Point[] {
+export function listShapesAt(parts: DrawingPart[], point: Point): ShapePart[] {
+  return parts.filter(part => coversPoint(part, point))
+}
+
+/** Returns the topmost of some parts below a shape's centre, and below four points around it. */
+export function probeBelow({ bounds, style }: ShapePart, earlier: DrawingPart[]): (ShapePart | undefined)[] {
   const center = getCenter(bounds)
-  return [center, ...getCorners(bounds).map(corner => interpolate(center, corner, 0.6))]
+  // They are within an ellipse of the shape's size.
+  const points = [center, ...getCorners(bounds).map(corner => interpolate(center, corner, 0.6))]
+
+  return points.map(point =>
+    earlier.findLast((part): part is ShapePart => sharesClick(part.style, style) && coversPoint(part, point)),
+  )
 }
 
 /** Splits a part's clicks by the shape that is below its centre. */

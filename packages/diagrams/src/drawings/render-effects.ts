@@ -21,6 +21,8 @@ interface Stop {
 const REACH_FACTORS: Record<string, number> = { small: 0.4, medium: 1, large: 2, huge: 4 }
 /** A standard deviation, in px. */
 const BLUR = 5
+/** The corners of a diamond or an octagon are on a circle too. */
+const MIN_CIRCLE_POINTS = 24
 const FADE_STEPS = Array.from({ length: 9 }, (_, step) => step / 8)
 /** From the lit point to the rim: the offset, the colour and its opacity. */
 const SHADE_STOPS = [
@@ -45,7 +47,8 @@ function findCircle({ bounds, outlines, isFilled, photo }: ShapePart): Circle | 
   const [cx, cy] = getCenter(bounds).map(round) as [number, number]
   const r = getShortSide(bounds) / 2
   const isRound = outlines.flat().every(point => Math.abs(getDistance(point, [cx, cy]) - r) < 0.01 * r)
-  return isRound && isFilled && !photo && outlines.length === 1 ? { cx, cy, r } : undefined
+  const isOneCurve = outlines.length === 1 && outlines[0]!.length >= MIN_CIRCLE_POINTS
+  return isRound && isOneCurve && isFilled && !photo ? { cx, cy, r } : undefined
 }
 
 function renderStops(stops: Stop[]): string {
@@ -97,7 +100,7 @@ export function renderShade(shape: ShapePart, labelClass: string | undefined, de
   const { left, top, right, bottom } = getOriginal(shape).bounds
   const ratio = (right - left) / (bottom - top)
   const isCylinder = name === 'rect' && (ratio > 1.5 || ratio < 1 / 1.5)
-  const axis = ratio > 1 ? { x1: 0, x2: 0, y1: 0.3, y2: 1 } : { x1: 0.3, spreadMethod: 'reflect' }
+  const axis = ratio > 1 ? { x1: 0, x2: 0, y1: 0.3, y2: 1 } : { x1: 0.3 }
   const geometry = isCylinder
     ? { ...axis, spreadMethod: 'reflect' }
     : { cx: 0.44, cy: 0.42, r: 0.6, fx: 0.36, fy: 0.32 }

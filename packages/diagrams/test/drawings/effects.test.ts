@@ -70,6 +70,10 @@ describe('light and shade', () => {
     for (const id of references) expect(svg).toContain(`id="${id}"`)
   })
 
+  it('keeps the corners of a blurred diamond', () => {
+    expect(draw('<polygon class="solid blurred" points="50 0 100 50 50 100 0 50"/>').svg).not.toContain('<circle')
+  })
+
   it('filters each shape of a blurred group, until it is sharp', () => {
     const shapes = '<rect width="99" height="99"/><path class="arrow" d="M150 50H300"/>'
     const { svg } = draw(`<g class="blurred" data-class="2: sharp">${shapes}</g>`)

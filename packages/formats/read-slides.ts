@@ -2,7 +2,7 @@
 export { SLIDE_BOX } from './src/pptx/boxes.ts'
 export { addAnswerPages } from './src/pptx/dom/add-answer-pages.ts'
 export { convertNotesToText } from './src/pptx/dom/convert-notes-to-text.ts'
-export { readPrintedSteps } from './src/pptx/dom/read-clicks.ts'
+export { readPrintedClicks } from './src/pptx/dom/read-clicks.ts'
 export type { ImageRegion } from './src/pptx/dom/read-region.ts'
 export { getSlideKind, readSlide, readTheme } from './src/pptx/dom/read-slide.ts'
 export { HIDE_CONTENT_CSS, HIDE_TEXT_CSS } from './src/pptx/hide-css.ts'

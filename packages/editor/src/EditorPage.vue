@@ -38,7 +38,8 @@ const opened = ref<number>()
 const isPresenting = ref(false)
 const isOver = ref(false)
 const isSharing = ref(false)
-const isLessonPrinted = ref(false)
+/** An export sets `isPrinting` too, and renders its own pages. */
+const printed = ref<'slides' | 'lesson'>()
 const slides = computed(() => deck.value?.slides ?? [])
 
 const grid = useTemplateRef<HTMLElement>('grid')
@@ -127,7 +128,7 @@ async function prepareOutput(): Promise<boolean> {
 /** Prints one slide per page, or the lesson text with small slides. */
 async function printDeck(isLesson: boolean) {
   if (!(await prepareOutput())) return
-  isLessonPrinted.value = isLesson
+  printed.value = isLesson ? 'lesson' : 'slides'
   isPrinting.value = true
   await nextTick()
   await document.fonts.ready
@@ -135,6 +136,7 @@ async function printDeck(isLesson: boolean) {
   await nextTick()
   window.print()
   isPrinting.value = false
+  printed.value = undefined
 }
 
 async function downloadSlides() {
@@ -321,8 +323,8 @@ useEventListener('keydown', (event: KeyboardEvent) => {
       <div v-if="deck?.errors.length" class="print">
         <ErrorList :heading="translate('output-refused')" />
       </div>
-      <div v-else-if="isPrinting" class="print">
-        <LessonPages v-if="isLessonPrinted" />
+      <div v-else-if="printed" class="print">
+        <LessonPages v-if="printed === 'lesson'" />
         <template v-else>
           <SlideCanvas v-for="(slide, i) of slides" :key="i" :slide :no="i + 1" as="print" />
         </template>

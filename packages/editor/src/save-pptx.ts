@@ -7,7 +7,7 @@ import {
   HIDE_CONTENT_CSS,
   HIDE_TEXT_CSS,
   listPageNotes,
-  readPrintedSteps,
+  readPrintedClicks,
   readSlide,
   readTheme,
   SLIDE_BOX,
@@ -25,8 +25,8 @@ interface ConvertedSlide {
   /** Of the page. It starts with the slide's number. */
   id: string
   slide: PptxSlide
-  /** On a slide's first page: the step that each of its pages shows. */
-  steps: number[]
+  /** On a slide's first page: the click that each of its pages shows. */
+  clicks: number[]
   isComplete: boolean
   /** One of our pictures is an image instead of shapes. */
   hasImage: boolean
@@ -71,7 +71,7 @@ async function convertSlide(page: Element, ids: string[], css: string, theme: Pp
   )
   const converted = {
     id: page.id,
-    steps: readPrintedSteps(page),
+    clicks: readPrintedClicks(page),
     slide: { ...content, shapes },
     isComplete,
     hasImage: obstacles.length > 0,
@@ -124,7 +124,7 @@ export async function savePptx({
     const pages = converted.filter(({ id }) => Number.parseInt(id) === index + 1)
     return listPageNotes(
       note,
-      pages.map((_, page) => pages[0]!.steps[page] ?? Number(frontmatter.itemClicks ?? 0)),
+      pages.map((_, page) => pages[0]!.clicks[page] ?? Number(frontmatter.itemClicks ?? 0)),
     )
   })
   const slides = converted.map(({ slide }, index) =>

@@ -38,6 +38,8 @@ const steps = computed(() => listDrawingSteps(props.drawing, props.captions, pri
 const onlyStep = findOnlyPrintedStep(steps.value, $frontmatter.keyStep)
 const staticClicks = onlyStep === undefined ? listPrintedSteps(steps.value).map(({ frame }) => frame) : [onlyStep]
 const { step, firstClick } = useClicks(steps.value.length - 1)
+/** Stepped code above the drawing has the slide's first clicks. */
+const pageClicks = computed(() => staticClicks.map(click => firstClick.value + click - 1))
 const direction = useStepDirection(step)
 
 const shown = computed(() => {
@@ -85,7 +87,7 @@ onMounted(async () => {
   showCode(page, staticClicks[0]!)
   if (staticClicks[0] === steps.value.length - 1) return
 
-  printClicksBySlide.set($page.value, staticClicks)
+  printClicksBySlide.set($page.value, pageClicks.value)
   extraPages.value = staticClicks.slice(1).map(click => copyPage(page, click))
   page.after(...extraPages.value)
 })
@@ -101,6 +103,6 @@ onBeforeUnmount(() => {
   <svg ref="root" v-bind="svgAttributes" role="group" :aria-label="alt" v-html="markup" />
   <p v-if="captions" class="diagram-caption step-caption" aria-live="polite">{{ shown.caption }}</p>
   <Teleport v-for="(page, index) of extraPages" :key="page.id" :to="page.querySelector(slide)">
-    <SlideFooter :clicks="staticClicks[index + 1]" />
+    <SlideFooter :clicks="pageClicks[index + 1]" />
   </Teleport>
 </template>

@@ -73,7 +73,7 @@ export function expectOrbitSlides(bytes: Uint8Array): void {
 
   expect(slides.map(({ title }) => title)).toEqual(['Orbit', 'Orbit', 'Orbit', 'Stack', 'Stack'])
   expect(slides.map(({ images }) => images.length)).toEqual([3, 3, 2, 0, 0])
-  expect(slides.slice(0, 3).map(({ notes }) => notes)).toEqual(['Start.', 'Turn. ▸ Badge.', 'Sharpen.'])
+  expect(slides.slice(0, 3).map(({ notes }) => notes)).toEqual(['Start.', 'Turn.\n\n▸ Badge.', 'Sharpen.'])
 
   // The sun is between its panel and its label, and the badge leaves no trace on it.
   const names = readAttributes(start!.root, 'p:cNvPr', 'name').join()

@@ -47,8 +47,8 @@ function listEarlierPages(page: Element): Element[] {
   return isSameSlide ? [...listEarlierPages(previous), previous] : []
 }
 
-/** Returns the step that each page of a slide shows, if its picture adds pages. */
-export function readPrintedSteps(firstPage: Element): number[] {
+/** Returns the click that each page of a slide shows, if its picture adds pages. */
+export function readPrintedClicks(firstPage: Element): number[] {
   return firstPage.querySelector<HTMLElement>('[data-print-clicks]')?.dataset.printClicks!.split(',').map(Number) ?? []
 }
 
@@ -62,8 +62,8 @@ export function readPageClicks(page: Element): PageClicks {
 
   // A move, a removal or a change of class opens the page, whether or not something enters with it.
   const firstClick = Number(page.querySelector<SVGElement>('[data-first-click]')?.dataset.firstClick ?? 1)
-  const previousStep = readPrintedSteps(earlier[0]!)[earlier.length - 1] ?? 0
-  const shown = Math.max(firstClick + previousStep - 1, findLastStepClick(earlier.at(-1)!))
+  const previousClick = readPrintedClicks(earlier[0]!)[earlier.length - 1] ?? 0
+  const shown = Math.max(previousClick, firstClick - 1, findLastStepClick(earlier.at(-1)!))
   return {
     readClick: element => (readStepClick(element) > shown ? readStepClick(element) : undefined),
     openingClick: shown + 1,

@@ -2,4 +2,4 @@
 export { limitDrawings } from './src/transform/images/limit-drawings.ts'
 export type { Region } from './src/transform/images/parse-region.ts'
 export { parseRegion, RE_CROP } from './src/transform/images/parse-region.ts'
-export { createPhotoLookup, normalizePath } from './src/transform/images/photo-lookup.ts'
+export { createPhotoLookup, listHrefUrls, normalizePath } from './src/transform/images/photo-lookup.ts'

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { Buffer } from 'node:buffer'
 import { symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -1,4 +1,4 @@
-import { normalizePath } from '#compiler/photos'
+import { listHrefUrls, normalizePath } from '#compiler/photos'
 import { decodePath } from '#compiler/utils'
 
 const RE_DRAWING_FILE = /\.drawing\.svg$/i
@@ -7,12 +7,6 @@ const RE_ABSOLUTE = /^(?:[a-z][a-z\d+.-]*:|[\\/])/i
 
 export function isDrawingFile(path: string): boolean {
   return RE_DRAWING_FILE.test(path)
-}
-
-/** An `href` is relative to its drawing, as in any SVG, or else spelled as in the article. */
-export function listHrefUrls(href: string, drawingUrl: string): string[] {
-  const folder = drawingUrl.slice(0, drawingUrl.lastIndexOf('/') + 1)
-  return folder ? [folder + href, href] : [href]
 }
 
 /** Returns the URLs to try for a `<use>` of another drawing's part. Any other `href` names no file. */

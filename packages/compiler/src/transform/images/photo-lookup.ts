@@ -23,16 +23,19 @@ function isInside({ crop }: FoundImage, shown: ReturnType<ImageLookup>): boolean
   return 'url' in shown && EDGES.every(edge => (crop?.[edge] ?? 0) >= (shown.crop?.[edge] ?? 0) - TOLERANCE)
 }
 
-/** An `href` is relative to the drawing, as in any SVG, or else spelled as in the article. */
+/** An `href` is relative to its drawing, as in any SVG, or else spelled as in the article. */
+export function listHrefUrls(href: string, drawingUrl: string): string[] {
+  const folder = drawingUrl.slice(0, drawingUrl.lastIndexOf('/') + 1)
+  return folder ? [folder + href, href] : [href]
+}
+
 export function createPhotoLookup(
   findImage: ImageLookup,
   photoPaths: readonly string[],
   drawingUrl: string,
 ): PhotoLookup {
-  const folder = drawingUrl.slice(0, drawingUrl.lastIndexOf('/') + 1)
-
   return href => {
-    const [paths] = [folder + href, href]
+    const [paths] = listHrefUrls(href, drawingUrl)
       .map(normalizePath)
       .map(key => photoPaths.filter(candidate => normalizePath(candidate) === key))
       .filter(candidates => candidates.length > 0)

@@ -1,14 +1,19 @@
 import { expect, it } from 'vitest'
 import { CLASS_SAMPLE } from '../../packages/cli/src/outline/attachments/class-sample.ts'
+import { DRAWING_PROMPT } from '../../packages/compiler/src/outline/drawing-prompt.ts'
 import { resolveDrawing } from '../../packages/diagrams/drawings.ts'
 import { CLASSES } from '../../packages/diagrams/src/drawings/read-style.ts'
 
-/** Other names for `gold`, `bad` and `good`, and the end of `blurred`. */
-const WITHOUT_OWN_LOOK = ['yellow', 'red', 'green', 'sharp']
+/** `yellow`, `red` and `green` look like `gold`, `bad` and `good`. */
+const NAMES = CLASSES.filter(name => !['yellow', 'red', 'green'].includes(name))
+
+it('describes every class of a drawing in the prompt', () => {
+  expect(NAMES.filter(name => !new RegExp(`[\`"]${name}[\`"]`).test(DRAWING_PROMPT))).toEqual([])
+})
 
 it('shows a model every class of a drawing', () => {
   const shown = Array.from(CLASS_SAMPLE.matchAll(/class="([^"]*)"/g), ([, names]) => names!.split(' ')).flat()
-  expect(CLASSES.filter(name => !shown.includes(name) && !WITHOUT_OWN_LOOK.includes(name))).toEqual([])
+  expect(NAMES.filter(name => !shown.includes(name))).toEqual(['sharp'])
 })
 
 it('has no problem that a model could copy', () => {

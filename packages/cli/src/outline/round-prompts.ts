@@ -4,6 +4,7 @@ import type { CheckedDraft } from './check-answer.ts'
 import type { ScriptShortfall } from './look-round.ts'
 import {
   countSlideClicks,
+  DEFAULT_MINUTES,
   delimitPromptText,
   END_MARKER,
   findVersion,
@@ -62,7 +63,7 @@ const LOOK_RULES = `Look at every attached slide as a listener in the back row. 
 2. A slide that a figure contradicts, or whose title misses its result. Say what the figure shows, and tell the author in a
    \`<!-- model: … -->\`.
 3. Anything cut off, faint, crowded or half empty, or not in the shape that you meant.
-4. A first step that shows almost nothing, or already gives away what the clicks reveal.
+4. A drawing whose first step is empty, or gives away what its clicks reveal.
 
 Keep the talk's length and language.`
 
@@ -140,7 +141,8 @@ reasons and examples, not with filler. You may change the script of any slide.${
 }
 
 function formatUncovered({ shown, draft }: CheckedDraft, uncovered: string[], request?: string): string {
-  const { duration, minutes } = shown.compiled!.deck
+  const { minutes, duration = `${minutes} min` } = shown.compiled!.deck
+  const limit = draft.fields.get('minutes') ?? DEFAULT_MINUTES
   const exception = request ? " Skip what the author's request leaves out." : ''
 
   return `The talk leaves out these passages of the article:
@@ -148,7 +150,7 @@ function formatUncovered({ shown, draft }: CheckedDraft, uncovered: string[], re
 ${formatList(uncovered)}
 
 Reread them. If the author would miss a finding, a reason or a caveat, add a slide for it, or work it into one and cite it.
-Skip the rest. The talk takes ${duration ?? `${minutes} min`} of its ${draft.fields.get('minutes')} min, so make room by dropping or shortening what
+Skip the rest. The talk takes ${duration} of its ${limit} min. If you need more time, drop or shorten what
 matters less.${exception}`
 }
 

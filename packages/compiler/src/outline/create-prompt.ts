@@ -62,7 +62,7 @@ lines as a formatter would to fit it.
   up to 8 words each with the name. No closing line
 - Two blocks side by side: 14 × 35, with titles like \`[Before]\` and \`[After]\` after the language. No closing line
 - Beside what it does: 9 × 40, then a drawing with \`viewBox="0 0 320 330"\`. With \`<!-- slide: incremental -->\`, the lines of
-  \`{1|2|3}\` arrive click by click. \`[Label]\` after the language goes above the code, and takes a line.
+  \`{1-2|3|4}\` arrive step by step. \`[Label]\` after the language goes above the code, and takes a line.
   Longer code gets callouts, and its drawing the next slide
 - Code or \`console\` output, 4 × 75, or one \`$$\` formula, above a drawing with \`viewBox="0 0 868 190"\``
 

@@ -29,6 +29,8 @@ export async function captureSlides(
   indexes: number[],
   settings: Pick<CaptureOptions, 'withClicks' | 'isWanted'> = {},
 ): Promise<Map<number, Buffer[]>> {
+  if (indexes.length === 0) return new Map()
+
   const options = {
     ...settings,
     out: basename(compiled.sources.path),

@@ -1,5 +1,6 @@
 import type { SlideTile } from './arrange-sheets.ts'
 import type { Attachment, AttachmentList, RenderedSlides } from './types.ts'
+import { countSlideClicks } from '#compiler/outline'
 import { shareBrowser, withPage } from '../../browser/shared-browser.ts'
 import { renderSheet } from '../../export/export-sheets.ts'
 import { alignRows, arrangeSheets, chooseGrid, countSheets } from './arrange-sheets.ts'
@@ -19,9 +20,11 @@ function formatLabel(number: number, position: number, count: number): string {
 
 /** A slide has its first step, and then its pages of the PDF: one before each removal or move, and its last step. */
 async function captureTiles({ compiled, numbers }: RenderedSlides): Promise<SlideTile[]> {
-  const indexes = [...numbers.keys()]
-  const printed = await captureSlides(compiled, indexes)
-  const firstSteps = await captureSlides(compiled, indexes, { withClicks: true, isWanted: isFirstOfSeveral })
+  const printed = await captureSlides(compiled, [...numbers.keys()])
+  const hasUnprintedSteps = (index: number) =>
+    (countSlideClicks(compiled.deck.slides[index]!) ?? Infinity) >= printed.get(index)!.length
+  const incomplete = [...printed.keys()].filter(hasUnprintedSteps)
+  const firstSteps = await captureSlides(compiled, incomplete, { withClicks: true, isWanted: isFirstOfSeveral })
 
   return [...printed].flatMap(([index, pages]) => {
     const number = numbers.get(index)!

@@ -212,6 +212,19 @@ describe.each([
     expect(answers.flatMap(({ saved }) => listLabels(saved.compiled!.deck)).join()).toMatch(/^(?:moon,?)+$/)
   })
 
+  it('shows the parts on the cover, but never all of them', async () => {
+    const setImage = (name: string, ...blocks: string[]) =>
+      createAnswer(['<!-- keep 2-3 -->', ...blocks].join('\n\n'), `image: ${name}.drawing.svg`)
+    const revise = await open()
+    const { deck, prompts } = await revise([
+      setImage('parts'),
+      setImage('c', createBlock('c', use('moon')), CORRECTION),
+    ])
+
+    expect(prompts[1]).toContain('shows a drawing of shared parts in a new way')
+    expect(listLabels(deck)).toEqual(['luna', 'luna', 'luna'])
+  })
+
   it("renames the model's own parts if the author's have their name", async () => {
     const unseen = [show('c', '\n\n![](other.svg)'), createSlide('Plain'), createBlock('c', use('moon'))]
     const edits = createEdits('keep 2-3', show('a'), createBlock('a', use('moon')), CORRECTION)

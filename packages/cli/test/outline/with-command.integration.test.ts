@@ -159,6 +159,25 @@ describe('revising an outline', () => {
     expect(stdout).toMatch(/\.builds\.backup-2\.txt\n.* 2 {2}kept +Builds got faster\n +removed +Builds are faster\n/s)
   })
 
+  it("corrects a shared part, and leaves the author's file and its unused parts alone", () => {
+    const createSvg = (content: string) => `<svg viewBox="0 0 868 330">${content}</svg>`
+    const createPart = (id: string, text: string) => `<text id="${id}" class="focus" x="400" y="99">${text}</text>`
+    const unused = `<!-- ZQ -->${createPart('sun', 'ZQ')}`
+    const own = {
+      'art/parts.drawing.svg': createSvg(createPart('moon', 'Moon') + unused),
+      'art/sky.drawing.svg': createSvg('<use href="parts.drawing.svg#moon"/>'),
+      'builds.outline.md': `${HEADER}## Sky\n<!-- from: none -->\n\n![Sky](art/sky.drawing.svg)\n`,
+    }
+    const answer = createEdits('keep 2', fence('svg [art/parts.drawing[.]svg]', createSvg(createPart('moon', 'Luna'))))
+    const { stdout, files } = revise([answer], own)
+
+    expect(stdout).toContain('2  changed  Sky')
+    expect(files['prompt-0']).toContain(createPart('moon', 'Moon'))
+    expect(files['prompt-0']).not.toContain('ZQ')
+    expect(files['builds.outline.md']).toContain(createPart('moon', 'Luna') + unused)
+    expect(files['art/parts.drawing.svg']).toBe(own['art/parts.drawing.svg'])
+  })
+
   it('leaves a file that was saved meanwhile', () => {
     const model = `${STAND_IN}\nfs.appendFileSync(__dirname + '/builds.outline.md', 'Mine')`
     const { status, stderr, files } = revise([shorter], { 'model.cjs': model })

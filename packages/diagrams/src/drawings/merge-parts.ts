@@ -38,9 +38,17 @@ function indexParts(root: Element): Map<string, Element> {
   )
 }
 
-function listOutermostParts(element: Element): Element[] {
-  const children = Array.from(element.childNodes).filter(isElement)
-  return children.flatMap(child => (child.hasAttribute('id') ? child : listOutermostParts(child)))
+/** Without recursion, because an unused part may nest to any depth. */
+function listOutermostParts(root: Element): Element[] {
+  const parts: Element[] = []
+  const parents = [root]
+  for (const parent of parents) {
+    for (const child of Array.from(parent.childNodes).filter(isElement)) {
+      if (child.hasAttribute('id')) parts.push(child)
+      else parents.push(child)
+    }
+  }
+  return parts
 }
 
 function listContent(element: Element): Node[] {
@@ -66,6 +74,7 @@ function appendLines(parent: Element, nodes: Node[]): void {
   }
 }
 
+/** A comment or a hidden layer, which stays where its author can find it. */
 function isHiddenAnywhere(node: Node): boolean {
   return isElement(node) ? readProperty(node, 'display') === 'none' : !isText(node)
 }

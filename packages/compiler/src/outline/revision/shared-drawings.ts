@@ -43,10 +43,11 @@ function listIds(source = ''): Set<string> {
 function mapTakenIds(source: string, fullSource: string, publicSource: string): Map<string, string> {
   const written = listIds(source)
   const existing = listIds(fullSource)
-  const taken = written.intersection(existing.difference(listIds(publicSource)))
+  const seen = listIds(publicSource)
+  const taken = [...written].filter(id => existing.has(id) && !seen.has(id))
 
   return new Map(
-    Array.from(taken, id => {
+    taken.map((id): [string, string] => {
       let number = 2
       while (existing.has(`${id}-${number}`) || written.has(`${id}-${number}`)) number++
       return [id, `${id}-${number}`]

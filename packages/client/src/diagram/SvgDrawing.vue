@@ -65,9 +65,9 @@ function showCode(page: Element, click: number): void {
 
 /** Copies the printed page, whatever its layout, with the drawing at another click and without the footer. */
 function copyPage(page: Element, click: number): Element {
-  const index = [...page.querySelectorAll('svg')].indexOf(root.value!)
+  const index = [...page.querySelectorAll('.svg-drawing')].indexOf(root.value!)
   const copy = page.cloneNode(true) as Element
-  const svg = copy.querySelectorAll('svg')[index]!
+  const svg = copy.querySelectorAll<SVGSVGElement>('.svg-drawing')[index]!
 
   copy.id = `${page.id}-drawing-${index}-${click}`
   scopeClonedDrawings([copy], `page-${index}-${click}`)

@@ -300,6 +300,22 @@ it('makes an image only of a shape with an effect, and starts a slide at each mo
   expectOrbitSlides(await readFile(join(folder, 'sky.pptx')))
 })
 
+it("divides notes by the slide's clicks, where stepped code comes before a drawing", async () => {
+  const note = '<!-- note: Start. [click] Code. [click] Move. -->'
+  const slide = `## Steps\n<!-- from: none -->\n\n\`\`\`js {1|2}\na()\nb()\n\`\`\`\n\n![A dot](dot.drawing.svg)\n\n${note}\n`
+  const folder = createProject({
+    'a.md': '# Dots\n\nA dot moves.\n',
+    'a.outline.md': `---\nsource: a.md\n---\n\n${slide}`,
+    'dot.drawing.svg':
+      '<svg viewBox="0 0 868 100"><circle data-transform="1: translate(600 0)" cx="50" cy="50" r="30"/></svg>',
+  })
+  const output = join(folder, 'a.pptx')
+  await runCommand(process.execPath, [PODIUM_CLI, 'export', join(folder, 'a.outline.md'), '--notes', '-o', output])
+
+  const slides = readPptx(await readFile(output)).slides.filter(({ title }) => title === 'Steps')
+  expect(slides.map(({ notes }) => notes)).toEqual(['Start.\n\n▸ Code.', 'Move.'])
+})
+
 it('exports static slides with --with-clicks and --no-steps, and a drawing with too many shapes as an image', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'podium-pptx-'))
   onTestFinished(() => rm(folder, { recursive: true, force: true }))

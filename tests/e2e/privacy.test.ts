@@ -85,8 +85,13 @@ const FILES = {
     '# Your turn\n\n<!-- ZQhiddencomment -->\n\nCount.\n\n<!-- ZQnote -->\n\n' +
     '---\nhide: true\nimage: secret.svg\n---\n\n# ZQhiddenslide\n',
   'shown.drawing.svg':
-    '<svg viewBox="0 0 868 330"><desc>ZQhiddendesc</desc><text id="ZQhiddenid" class="blue" x="99" y="99">Pond</text></svg>',
-  'secret.drawing.svg': '<svg viewBox="0 0 868 330"><text class="blue" x="400" y="99">ZQhiddendrawing</text></svg>',
+    '<svg viewBox="0 0 868 330"><desc>ZQhiddendesc</desc><text id="ZQhiddenid" class="blue" x="99" y="99">Pond</text>' +
+    '<use href="parts.drawing.svg#frog"/><use href="parts.drawing.svg#draft"/><use href="secret.drawing.svg#key"/></svg>',
+  'parts.drawing.svg':
+    '<svg><defs><text id="frog" x="400" y="200">Publicpart</text><text id="toad" x="400" y="99">ZQhiddenunused</text></defs>' +
+    '<g display="none"><text id="draft" x="600" y="99">ZQhiddenlayer</text></g></svg>',
+  'secret.drawing.svg':
+    '<svg viewBox="0 0 868 330"><text id="key" class="blue" x="400" y="99">ZQhiddendrawing</text></svg>',
   'school.potx': 'ZQhiddentemplate',
   'secret.svg': '<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"><text>ZQhiddenimage</text></svg>',
 }
@@ -147,6 +152,7 @@ async function readText(path: string): Promise<string> {
 function expectOnlyPublic(text: string, output: string): void {
   expect.soft(text.match(RE_PRIVATE), output).toBeNull()
   expect.soft(text.includes('Publicafter'), output).toBe(true)
+  expect.soft(text.includes('Publicpart'), output).toBe(true)
 }
 
 function expectNotes(text: string): void {
@@ -226,11 +232,12 @@ it.each([
 })
 
 async function dropArticle(page: Page): Promise<void> {
-  const dataTransfer = await page.evaluateHandle(text => {
+  const files = Object.entries(FILES).filter(([name]) => name === 'ponds.md' || name.endsWith('.drawing.svg'))
+  const dataTransfer = await page.evaluateHandle(entries => {
     const data = new DataTransfer()
-    data.items.add(new File([text], 'ponds.md'))
+    for (const [name, text] of entries) data.items.add(new File([text], name))
     return data
-  }, ARTICLE)
+  }, files)
   await page.dispatchEvent('.web-editor', 'drop', { dataTransfer })
   await page.locator('.thumb').first().waitFor()
 }

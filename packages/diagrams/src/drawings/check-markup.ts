@@ -14,6 +14,7 @@ const RE_SECOND_SUBPATH = /z\s*m/i
 const RE_TURNS_OR_SCALES = /matrix|rotate|scale|skew/
 const RE_DEFAULT_ORIGIN = /^(?:0(?:px|%)? 0(?:px|%)?|left top|top left|view-box)$/
 const RE_NON_WORD = /[^\w-]+/
+const RE_WORD_ENDING = /(?:ing|ed)$/
 const RE_STRUCTURE = /^(?:id|class|href|xmlns|version|role)$|^(?:data|aria)-|:/
 
 const CLIP_FIX = 'Use <g class="clipped">, which is cut to its first shape'
@@ -50,11 +51,18 @@ function shiftsRestOfLine(element: Element): boolean {
   return Array.from(element.parentNode!.childNodes).find(node => isElement(node) && node.hasAttribute('dy')) === element
 }
 
+/** Another form of a word comes first, because "blur" is spelled more like "blue" than like "blurred". */
+function suggestClass(name: string, known: string[]): string | undefined {
+  const stem = name.replace(RE_WORD_ENDING, '')
+  const otherForm = stem.length > 3 ? known.find(other => other.startsWith(stem)) : undefined
+  return otherForm ?? closestMatch(name, known, { maxDistance: name.length > 4 ? 2 : 1 })
+}
+
 function checkClasses(classes: string[], known: string[], line: number): DrawingProblem[] {
   const unknown = new Set(classes.filter(name => !known.includes(name)))
 
   return Array.from(unknown, name => {
-    const closest = closestMatch(name, known, { maxDistance: name.length > 4 ? 2 : 1 })
+    const closest = suggestClass(name, known)
     const fix = closest ? `Did you mean "${closest}"?` : `Valid classes: ${known.join(', ')}`
     return { line, message: `unknown class ${quote(name)}. ${fix}` }
   })

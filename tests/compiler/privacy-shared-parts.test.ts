@@ -62,6 +62,10 @@ describe('a shared part', () => {
       },
     ],
     [
+      'an encoded ID',
+      { 'talk.md': ARTICLE + IMAGE, 'a.drawing.svg': use('parts.drawing.svg#m%6Fon'), 'parts.drawing.svg': PARTS },
+    ],
+    [
       'other folders',
       {
         'talk.md': `${ARTICLE}![The sky](figures/a.drawing.svg)\n`,
@@ -88,8 +92,12 @@ describe('a shared part', () => {
     )
   })
 
-  it("stays the article's own, if the outline has a block of that name", async () => {
+  it.each([
+    ['a figure', ARTICLE + IMAGE],
+    ['the cover', ARTICLE.replace('lang: en', 'image: a.drawing.svg')],
+  ])("stays the article's own in %s, if the outline has a block of that name", async (_, article) => {
     const { pictures } = await compileDrawings(MOON, {
+      'talk.md': article,
       'talk.outline.md': OUTLINE + fence('parts.drawing.svg', wrap(label('moon', 'ZQother'))),
     })
 
@@ -157,6 +165,17 @@ describe('what stays hidden', () => {
     }
   })
 
+  it.each(['![](plan%20(1).drawing.svg)', '![][plan]\n\n[plan]: <plan (1).drawing.svg>'])(
+    'includes a copy that a comment shows as %j',
+    async image => {
+      const { output } = await compileDrawings(use('plan (1).drawing.svg#plan'), {
+        'talk.md': `${ARTICLE}${IMAGE}<!--\n${image}\n-->\n`,
+        'plan (1).drawing.svg': wrap(label('plan', 'ZQplan')),
+      })
+      expect(output).not.toContain('ZQ')
+    },
+  )
+
   it('excludes a drawing that public text shows too', async () => {
     const { problems } = await compileProject({
       ...SECRET,
@@ -195,6 +214,11 @@ describe('what stays hidden', () => {
 })
 
 describe('a problem', () => {
+  it('is a missing ID', async () => {
+    const { problems } = await compileDrawings(use('parts.drawing.svg'))
+    expect(problems).toMatchObject([{ message: expect.stringContaining('names no part of "parts.drawing.svg"') }])
+  })
+
   it.each([
     ['<g id="moon">\n<rect class="bx" width="9" height="9"/></g>', 'unknown class'],
     ['<g id="moon">\n<rect width="wide"/></g>', 'is not valid'],

@@ -54,7 +54,7 @@ export async function loadOriginal(
 
   const withAnyLink = { ...createAllowlist(article.cited), hasLink: () => true }
   const findRefusal = createRefusalFinder({ article, output: file, allowlist: withAnyLink })
-  const draft = await readDraft(text, { file, deck, findText, readDrawings, findRefusal })
+  const draft = await readDraft(text, { file, deck, findText, findImage, readDrawings, findRefusal })
   const { links } = listOutlineRequests(readOutline(formatPublicDraft(draft).text, file)!, { file })
 
   return {

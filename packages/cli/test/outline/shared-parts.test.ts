@@ -232,3 +232,12 @@ describe.each([
     expect(listLabels(deck)).toEqual(['moon', 'luna'])
   })
 })
+
+it("renames a model's parts if only a hidden slide's drawing uses a file of their name", async () => {
+  const files = { [PARTS]: createSvg(LIBRARY), 'c.drawing.svg': createSvg(use('moon')) }
+  const revise = await openOutline([show('c', '\n\n<!-- slide: hide -->'), createSlide('Plain')], files)
+  const { deck, text } = await revise([createEdits('keep 2', show('a'), createBlock('a', use('moon')), CORRECTION)])
+
+  expect(listLabels(deck)).toEqual(['luna'])
+  expect(text).not.toContain(PARTS)
+})

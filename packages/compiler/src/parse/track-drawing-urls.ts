@@ -1,10 +1,11 @@
 /** Searches the source, because private images are removed before they are resolved. */
 import type { TextLookup } from '../model/compile-options.ts'
 
-/** The target of an image, a definition, an embed, a `src` attribute or a MyST directive. */
-const RE_DRAWING_URL = /(?<=\]\(<?|\]: |\[\[|src=["']|\{(?:figure|image)\} )[^\n"<>()[\]]{1,300}?\.drawing\.svg/gi
+/** The target of an image, a definition, an embed, a `src` attribute or a MyST directive. A copy's name has "(1)". */
+const RE_DRAWING_URL =
+  /(?<=\]\(<?|\]: <?|\[\[|src=["']|\{(?:figure|image)\} )(?:[^\n"<>()[\]]|\([^\n()]{0,30}\)){1,300}?\.drawing\.svg/gi
 
-function listDrawingUrls(text = ''): string[] {
+export function listDrawingUrls(text = ''): string[] {
   return Array.from(text.match(RE_DRAWING_URL) ?? [], url => url.trim())
 }
 

@@ -14,5 +14,5 @@ export function parsePartHref(href: string, drawingUrl: string): { urls: string[
   const [path = '', ...fragment] = href.split('#')
   if (!isDrawingFile(path) || RE_ABSOLUTE.test(decodePath(path))) return undefined
 
-  return { urls: listHrefUrls(path, drawingUrl).map(normalizePath), id: fragment.join('#') }
+  return { urls: listHrefUrls(path, drawingUrl).map(normalizePath), id: decodePath(fragment.join('#')) }
 }

@@ -61,6 +61,7 @@ export class PartLibrary {
     const name = quote(part.urls.at(-1)!)
     if (!drawing) return { problem: `can't find ${name} in the project. Add the file, or fix the path` }
     if ('problem' in drawing) return drawing
+    if (!part.id) return { problem: `names no part of ${name}. Add "#" and the id of one of its elements` }
 
     const target = this.#findById(this.#open(drawing, use), `#${part.id}`)
     if (RE_STYLE_SHEET.test(drawing.source))

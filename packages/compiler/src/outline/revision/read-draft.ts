@@ -6,6 +6,7 @@ import type { DrawingBlock } from '../drawing-blocks.ts'
 import type { AuthorDrawing, AuthorSection, Draft, FormattedDraft } from './draft.ts'
 import type { SectionContent } from './read-contents.ts'
 import { listSlideDrawings } from '../../layout/checks/report-drawings.ts'
+import { listDrawingUrls } from '../../parse/track-drawing-urls.ts'
 import { listOutlineRequests } from '../answer/list-outline-requests.ts'
 import { formatExcerpt, RE_PLAIN_HEADING } from '../answer/restrict-answer.ts'
 import { mentionsDrawing } from '../drawing-names.ts'
@@ -26,6 +27,7 @@ export interface ReadDraftOptions {
   /** The compiled outline. */
   deck: Deck
   findText: TextLookup
+  findImage: ImageLookup
   readDrawings: AuthorDrawingReader
   findRefusal: RefusalFinder
 }
@@ -53,6 +55,14 @@ function listImageUrls({ text }: FormattedDraft, file: string): string[] {
 function readBlock(text: string, block?: DrawingBlock): string | undefined {
   const lines = block && splitLines(text).slice(block.first - 1, block.last)
   return lines?.join('').trim()
+}
+
+/** Lists the drawings that a text's drawing files take parts from. Those of a hidden slide aren't in the deck. */
+function listPartUrls(text: string, findImage: ImageLookup): string[] {
+  return listDrawingUrls(text)
+    .map(url => findImage(url))
+    .flatMap(found => ('url' in found && found.drawing?.sharedDrawings) || [])
+    .map(({ url }) => url)
 }
 
 function toSources(drawings: ReadonlyMap<string, AuthorDrawing>): Map<string, string> {
@@ -132,6 +142,7 @@ export async function readDraft(text: string, options: ReadDraftOptions): Promis
     ...includedTexts,
     // A placeholder or an unused part may need any of these.
     ...shared.map(({ url }) => url),
+    ...listPartUrls([text, ...includedTexts].join('\n'), options.findImage),
   ]
   const unseenText = [...drawings.values()].reduce(
     (rest, { block = '' }) => rest.replace(block.replace(/\r\n?/g, '\n'), ''),

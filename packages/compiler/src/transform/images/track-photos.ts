@@ -24,6 +24,7 @@ interface PhotoTracker {
   addToDrawings: (article: Article, scope: DrawingScope) => Article
 }
 
+const RE_DRAWING_FILE = /\.drawing\.svg$/i
 const EMPTY_SCOPE: DrawingScope = { photoPaths: [], namedDrawings: [], shownDrawings: [] }
 
 function rewriteArticle(article: Article, enter: (node: Nodes) => Nodes | undefined): Article {
@@ -61,11 +62,13 @@ export function trackPhotos(original: Article, lookup?: ImageLookup): PhotoTrack
     const drawings = images.flatMap(({ data }) => data?.svgDrawing ?? [])
     const links = publicBlocks.flatMap(block => findPublicNodes(block, 'link'))
     // A file with a drawing's name may be an ordinary image.
-    const others = [original.meta.image, ...links.map(({ url }) => url), ...listPhotoPaths(publicBlocks)]
+    const others = [...links.map(({ url }) => url), ...listPhotoPaths(publicBlocks)]
+    const cover = original.meta.image ?? ''
 
     return [
       ...drawings.flatMap(drawing => drawingUrls.get(getDrawingKey(drawing)) ?? []),
       ...(original.drawingUrls ?? []).filter(url => others.includes(url)),
+      ...(RE_DRAWING_FILE.test(cover) ? [cover] : []),
     ]
   }
 

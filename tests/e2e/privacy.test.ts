@@ -35,6 +35,7 @@ const PUBLISHING_COMMANDS = ['build', 'deck', 'export']
 const OTHER_COMMANDS = [
   'check',
   'cluster',
+  'import',
   'init',
   'outline',
   'present',

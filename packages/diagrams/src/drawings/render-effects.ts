@@ -1,7 +1,8 @@
 /** Light and shade. A PDF stores a filter or a mask as pixels, so only a blur that no gradient can draw uses one. */
 import type { Definitions } from './definitions.ts'
+import type { Attributes } from './render-tag.ts'
 import type { Bounds, DrawingPart, PartStyle, ShapePart } from './types.ts'
-import { getCenter, getDistance } from './geometry.ts'
+import { getBounds, getCenter, getCorners, getDistance } from './geometry.ts'
 import { getOriginal } from './moves.ts'
 import { formatClasses, renderTag, round } from './render-tag.ts'
 
@@ -43,7 +44,7 @@ function getShortSide({ left, top, right, bottom }: Bounds): number {
   return Math.min(right - left, bottom - top)
 }
 
-function findCircle({ bounds, outlines, isFilled, photo }: ShapePart): Circle | undefined {
+export function findCircle({ bounds, outlines, isFilled, photo }: ShapePart): Circle | undefined {
   const [cx, cy] = getCenter(bounds).map(round) as [number, number]
   const r = getShortSide(bounds) / 2
   const isRound = outlines.flat().every(point => Math.abs(getDistance(point, [cx, cy]) - r) < 0.01 * r)
@@ -122,47 +123,61 @@ export function renderShade(shape: ShapePart, labelClass: string | undefined, de
   return layers.join('')
 }
 
-function addBlurFilter(part: DrawingPart, definitions: Definitions): string {
-  const photo = part.type === 'shape' ? part.photo : undefined
-  const [a, b] = part.style.matrix
-  const deviation = BLUR * getReachFactor(part.style)
-  const blur = (scale: number): string => renderTag('feGaussianBlur', { stdDeviation: round(deviation / scale) })
-  const attributes = { 'color-interpolation-filters': 'sRGB' }
+function addBlurFilter(
+  region: Attributes,
+  style: PartStyle,
+  scale: number,
+  definitions: Definitions,
+  after = '',
+): string {
+  const blur = renderTag('feGaussianBlur', { stdDeviation: round((BLUR * getReachFactor(style)) / scale) })
+  return definitions.add('filter', { 'color-interpolation-filters': 'sRGB', ...region }, blur + after)
+}
 
-  // A photo's box cuts it after the blur. Its edges stay opaque.
-  if (photo) {
-    const opaque = renderTag('feComponentTransfer', {}, renderTag('feFuncA', { type: 'linear', slope: 4 }))
-    return definitions.add(
-      'filter',
-      { ...attributes, x: 0, y: 0, width: 1, height: 1 },
-      blur(Math.hypot(a, b) || 1) + opaque,
-    )
-  }
-  if (part.type !== 'shape')
-    return definitions.add('filter', { ...attributes, x: -1, y: -1, width: 3, height: 3 }, blur(Math.hypot(a, b) || 1))
+function getScale({ matrix: [a, b] }: PartStyle): number {
+  return Math.hypot(a, b) || 1
+}
+
+/** A photo's box cuts it after the blur. Its edges stay opaque, and its background keeps its edges. */
+export function blurPhoto(markup: string, { style }: ShapePart, definitions: Definitions): string {
+  const opaque = renderTag('feComponentTransfer', {}, renderTag('feFuncA', { type: 'linear', slope: 4 }))
+  const filter = addBlurFilter({ x: 0, y: 0, width: 1, height: 1 }, style, getScale(style), definitions, opaque)
+  return markup.replaceAll('<image ', `<image filter="${filter}" `)
+}
+
+export function blurIcon(markup: string, { style }: DrawingPart, definitions: Definitions): string {
+  const filter = addBlurFilter({ x: -1, y: -1, width: 3, height: 3 }, style, getScale(style), definitions)
+  return markup.replaceAll('<path ', `<path filter="${filter}" `)
+}
+
+/** Softens the markup of some shapes as a whole. A circle or a photo is soft already. */
+export function blurShapes(markup: string, shapes: ShapePart[], definitions: Definitions): string {
+  const first = getOriginal(shapes[0]!)
+  const { style } = first
+  if (!markup || first.photo || findFadingCircle(first)) return markup
 
   // A straight line's bounding box is empty.
-  const { left, top, right, bottom } = getOriginal(part).bounds
-  const margin = 3 * deviation + 10
+  const { left, top, right, bottom } = getBounds(shapes.flatMap(shape => getCorners(getOriginal(shape).bounds)))
+  const margin = 3 * BLUR * getReachFactor(style) + 10
   const region = {
+    filterUnits: 'userSpaceOnUse',
     x: round(left - margin),
     y: round(top - margin),
     width: round(right - left + 2 * margin),
     height: round(bottom - top + 2 * margin),
   }
-  return definitions.add('filter', { ...attributes, filterUnits: 'userSpaceOnUse', ...region }, blur(1))
+  return renderTag('g', { filter: addBlurFilter(region, style, 1, definitions) }, markup)
 }
 
-/** Softens each element of a part's markup. A photo's background keeps its edges. */
-export function blurMarkup(markup: string, part: DrawingPart, definitions: Definitions): string {
-  const tag = part.type === 'shape' && part.photo ? '<image ' : '<path '
-  return markup.replaceAll(tag, `${tag}filter="${addBlurFilter(part, definitions)}" `)
+/** A gradient can't draw the dashes of a muted circle. */
+function findFadingCircle(shape: ShapePart): Circle | undefined {
+  return shape.style.hue === 'muted' ? undefined : findCircle(getOriginal(shape))
 }
 
 /** Returns undefined for any other shape. */
 export function renderBlurredCircle(shape: ShapePart, classes: string, definitions: Definitions): string | undefined {
-  const circle = findCircle(getOriginal(shape))
-  if (!circle || shape.style.hue === 'muted') return undefined
+  const circle = findFadingCircle(shape)
+  if (!circle) return undefined
 
   const reach = Math.min(2.2 * BLUR * getReachFactor(shape.style), circle.r)
   const r = circle.r + reach

@@ -1,12 +1,20 @@
 import type { Point } from '#base/geometry'
+import type { Surface } from './find-surfaces.ts'
 import type { PartStyle, RenderContext, ShapePart } from './types.ts'
+import { hasColour } from './blend-tints.ts'
 import { hasDarkPalette, splitClicks } from './find-surfaces.ts'
 import { getOriginal, movePoint } from './moves.ts'
 import { chooseInk } from './render-labels.ts'
 import { applyPalette, formatClasses, formatPath, getClickAttributes, renderTag } from './render-tag.ts'
 import { isPanel, listShapesBelow, listShapesNear, splitLine } from './split-lines.ts'
 
-/** Draws a piece of a line for each surface below it. On a panel, it takes the ink of text. */
+/** A line takes the ink of text. A pale solid is light in both schemes, so there it can keep its hue, as a ray in a lens. */
+function choosePanelInk(style: PartStyle, surface: Surface): (string | false | undefined)[] {
+  const isOnPale = surface.shape?.kind === 'solid' && surface.shape.style.tone === 'pale'
+  return isOnPale && hasColour(style) ? ['on-pale', style.hue] : chooseInk(style, surface)
+}
+
+/** Draws a piece of a line for each surface below it. */
 function renderStroke(kind: string, path: string, style: PartStyle, below: ShapePart[], clicks: number): string[] {
   return splitClicks(style, below, clicks).flatMap(surface => {
     const { shape, from } = surface
@@ -15,7 +23,7 @@ function renderStroke(kind: string, path: string, style: PartStyle, below: Shape
 
     const classes = formatClasses(
       kind,
-      ...(isOnPanel ? chooseInk(style, surface) : [style.hue, style.tone]),
+      ...(isOnPanel ? choosePanelInk(style, surface) : [style.hue, style.tone]),
       ...style.modifiers,
     )
     // The next copy covers this one. Ending it sooner would add a page to the PDF.

@@ -1,7 +1,7 @@
 import type { RenderContext, ShapePart } from './types.ts'
 import { sharesClick } from './find-surfaces.ts'
 import { containsPoint, getCenter } from './geometry.ts'
-import { blurMarkup, renderBlurredCircle, renderShade } from './render-effects.ts'
+import { blurPhoto, renderBlurredCircle, renderShade } from './render-effects.ts'
 import { renderPhoto } from './render-photos.ts'
 import { applyPalette, formatClasses, getClickAttributes, renderTag } from './render-tag.ts'
 
@@ -38,7 +38,7 @@ function renderFill(shape: ShapePart, context: RenderContext): string {
     : renderTag('path', { class: classes, d: path, ...getClickAttributes(style, clicks) })
   if (!style.modifiers.includes('blurred')) return markup
 
-  return renderBlurredCircle(shape, classes, definitions) ?? blurMarkup(markup, shape, definitions)
+  return photo ? blurPhoto(markup, shape, definitions) : (renderBlurredCircle(shape, classes, definitions) ?? markup)
 }
 
 /** A label limits the light and the shade. In a clipped group, it may be on a light or on a dark part. */

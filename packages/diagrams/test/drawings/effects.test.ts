@@ -74,13 +74,31 @@ describe('light and shade', () => {
     expect(draw('<polygon class="solid blurred" points="50 0 100 50 50 100 0 50"/>').svg).not.toContain('<circle')
   })
 
-  it('filters each shape of a blurred group, until it is sharp', () => {
+  it('blurs neighbouring shapes as one, until they are sharp', () => {
     const shapes = '<rect width="99" height="99"/><path class="arrow" d="M150 50H300"/>'
     const { svg } = draw(`<g class="blurred" data-class="2: sharp">${shapes}</g>`)
 
-    expect(svg).not.toMatch(/<g [^>]*filter/)
-    expect(svg.match(/<path filter/g)).toHaveLength(3)
+    expect(svg.match(/ filter=/g)).toHaveLength(1)
+    expect(svg).toMatch(/<g filter="[^"]*"><path class="dr-box [^>]*><\/path><path class="dr-arrow /)
     expect(svg).toMatch(/<g data-since="2"><path class="dr-box"/)
+  })
+
+  it.each([
+    '<path data-click="1" d="M0 200H99"/>',
+    '<path class="large" d="M0 200H99"/>',
+    '<g data-transform="1: translate(9 0)"><path d="M0 200H99"/></g>',
+  ])('gives %s a blur of its own', line => {
+    expect(draw(`<g class="blurred"><path d="M0 50H99"/>${line}</g>`).svg.match(/ filter=/g)).toHaveLength(2)
+  })
+
+  it('keeps the halo of a band off its neighbour', () => {
+    const { svg } = draw('<g class="solid glow"><rect width="99" height="9"/><rect y="9" width="99" height="9"/></g>')
+    expect(svg.lastIndexOf('dr-glow-paint')).toBeLessThan(svg.indexOf('dr-solid'))
+  })
+
+  it('keeps the colour of a ray in a pale ball', () => {
+    expect(draw(`${CLIP}<path class="line red" d="M150 150H250"/>`).svg).toContain('class="dr-line dr-on-pale dr-red"')
+    expect(draw(`${CLIP}<path class="line" d="M150 150H250"/>`).svg).toContain('dr-on-solid')
   })
 
   it('sharpens a photo in steps', () => {

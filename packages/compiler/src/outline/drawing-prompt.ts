@@ -6,36 +6,36 @@ export const DRAWING_PROMPT = `A drawing is a file \`NAME.drawing.svg\` beside t
 - \`class="full" viewBox="0 0 980 552"\` fills the slide and hides its title. Put nothing else on that
   slide. Keep text 40 from the edges, and above 505 on the right.
 
-You place things, and Podium styles them: use \`g\`, \`rect\`, \`circle\`, \`ellipse\`, \`polygon\`, \`line\`, \`path\`, \`text\`, \`tspan\`, \`image\`, \`defs\` and \`use\`, with geometry,
+Use \`g\`, \`rect\`, \`circle\`, \`ellipse\`, \`polygon\`, \`line\`, \`path\`, \`text\`, \`tspan\`, \`image\`, \`defs\` and \`use\`, with geometry,
 \`transform\` and these classes. Never set \`fill\`, \`stroke\`, \`style\`, \`opacity\` or a font. Write \`&amp;\` and \`&lt;\`.
 
 | For | Classes |
 | --- | --- |
-| Colour | \`blue\`, \`teal\`, \`purple\`, \`pink\`, \`orange\`, \`gold\`, \`brown\`, \`focus\` (the theme's accent) or \`contrast\` (the colour of code highlights), on any element or \`g\`. Without one, it is neutral. \`pale\` and \`dark\` shade a \`solid\` |
+| Colour | \`blue\`, \`teal\`, \`purple\`, \`pink\`, \`orange\`, \`gold\`, \`brown\`, \`red\`, \`green\`, \`focus\` (the theme's accent) or \`contrast\` (the colour of code highlights), on any element or \`g\`. Without one, it is neutral. \`pale\` and \`dark\` shade a \`solid\` |
 | State | \`good\` works (green), \`bad\` fails (red), \`muted\` is empty or gone (dashed), \`idle\` waits (grey) |
 | Shapes | \`box\` a thing, \`solid\` a thing that stands out or a bar, \`tint\` an area with no outline, \`group\` a container, \`code\` a dark panel |
 | Light | For real objects, not diagrams: \`shaded\` makes a shape round, and \`glow\` gives it a halo. \`blurred\` softens a shape or \`image\` until \`data-class\` says \`sharp\`. \`small\` to \`huge\` set their reach |
-| Lines | \`line\`, a hairline \`grid\`, and \`arrow\`, which gets a head at its end. Add \`thick\`, \`dashed\` or \`both\` |
+| Lines | \`line\`, a hairline \`grid\`, and \`arrow\`, with a head at its end. Add \`thick\`, \`dashed\` or \`both\` |
 | Text | 22 px by default, \`small\` 18 for notes, \`medium\` 30, \`large\` 44, \`huge\` 64. Add \`heading\` (the title's font), \`mono\`, \`bold\` or \`italic\` |
 
 - Text is centred on its \`x\` and \`y\`, unless it has the class \`start\` or \`end\`. It doesn't wrap: write one \`text\` for
   each line, 1.3 times its size apart. A character is 0.55 times its size wide, or 0.6 if \`mono\`, \`large\` or \`huge\`. Allow 12 on each side in a box.
-- Text and icons adapt to the shape below. A \`tspan\` colours a word, or takes \`baseline-shift="sub"\` or \`"super"\`.
+- Text, icons and lines adapt to the shape below. A \`tspan\` colours a word, or takes \`baseline-shift="sub"\` or \`"super"\`.
 - \`mono\` text on a \`code\` panel is code: copy it exactly. Colour each word by its role, and make the lines that don't matter \`idle\`. Label the
   decisive word, and mark it with \`bold\`: \`<tspan class="bold bad">Pending</tspan>\`.
 - \`<image href="a.jpg#xywh=percent:0,0,50,50" x="450" y="0" width="418" height="300"/>\` places one of the article's images,
   or the part given as left, top, width and height. It fills that box, so give both the same proportions, and enlarge it
   at most twice. A large \`rx\` makes it round. Put each label wholly on or off it. Shade a range with a \`tint\`, or ring a detail with \`class="line thick pink"\`.
 - \`<use href="#ph-lock" x="20" y="20" width="40"/>\` is a Phosphor icon, placed by its top left corner. Any name works.
-- For many small things, put one row in \`defs\` and repeat it with \`<use href="#row" y="40" class="teal"/>\`.
-- Draw a recurring object once, as \`<g id="moon">\` in the \`defs\` of \`parts.drawing.svg\`, and place it with \`<use href="parts.drawing.svg#moon" x="90"/>\`.
+- Repeat a row of small things from \`defs\` with \`<use href="#row" y="40" class="teal"/>\`.
+- Draw a recurring object once, as \`<g id="moon">\` in the \`defs\` of \`parts.drawing.svg\`, and place it with \`<use href="parts.drawing.svg#moon" x="90"/>\`. Its own classes win.
 - \`<g class="clipped">\` is cut to its first shape, which is painted too: a disc, then its shadow. Clipped or blurred groups can't contain text or images.
-- For a dark scene, add \`<!-- slide: night -->\`.
+- For a dark scene, add \`<!-- slide: night -->\`, not a background.
 - \`data-click="1"\`, \`"2"\` and so on reveal parts in order, and \`"1-2"\` shows a part only during those clicks.
-  \`data-class="1: solid orange; 2: idle"\` changes its colour or shape class on those clicks. The PDF shows the last state, so that must make sense on its own.
+  \`data-class="1: solid orange; 2: idle"\` changes its classes on those clicks. The PDF shows the last state, which must make sense alone.
 - \`data-transform="1: translate(200 0); 2: rotate(90 400 200)"\` moves a \`g\` and its labels on those clicks, each time from its
   original position. Move what travels or turns. Each move adds a PDF page.
-- Later shapes cover earlier ones, so draw arrows last. Overlapping \`tint\` shapes mix.
+- A \`rect\` is rounded unless \`rx="0"\`. Later shapes cover earlier ones, so draw arrows last. A \`tint\` mixes with tints and solids, but hides lines.
 
 Composition:
 
@@ -43,14 +43,14 @@ Composition:
    Everything else is neutral, and background data \`solid idle\`. Keep \`good\` and \`bad\` for a decisive outcome, with a word.
 2. **One focal point.** What the title is about is the largest thing, or the only \`solid\` one.
 3. **Draw recognisable objects, with the article's real examples in them:** a head, not a disc; a real rule, not "rule". What is
-   inside something is drawn inside it, a queue is a row of items, and a limit is a line that something crosses. Sentences in boxes are not a drawing.
+   inside something is drawn inside it, a queue is a row of items, and a limit is a line that something crosses. Boxed sentences aren't a drawing.
 4. **Up to 45 words**, besides data. Label things where they are, without a legend: a \`bold\` name and, if it helps, a \`small\` line below.
    Repeat neither title nor closing line.
 5. **Span the canvas, and leave air.** Align edges, and keep gaps equal: 20 inside a group, and 40 or more between
    groups. Draw a path in one direction, even if a box must appear twice. Arrows stop 8 short of a box and cross nothing, and their label is a verb, 20 above them.
 6. **Charts with one unit share one scale.** Keep axes and units, and give equal values equal sizes. Draw one large share on
    a 100% track or ring. Chart only measured values.
-7. **To continue on the next slide, copy the file**, and keep things in place. To compare, use two aligned rows or halves. Give a new topic a different composition.
+7. **To continue on the next slide, copy the file**, and keep things in place. To compare, use two aligned rows or halves. Compose a new topic differently.
 8. Invent example values if the article has none, and credit that.
 
 \`\`\`markdown

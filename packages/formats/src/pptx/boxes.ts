@@ -58,3 +58,8 @@ export function rotatePoint([x, y]: Point, degrees: number): Point {
   const sin = Math.sin((degrees * Math.PI) / 180)
   return [x * cos - y * sin, x * sin + y * cos]
 }
+
+/** Returns how far inside its box PowerPoint starts the text of a shape with round corners. */
+export function getTextInset(radius: number): number {
+  return radius * (1 - Math.SQRT1_2)
+}

@@ -82,6 +82,8 @@ export interface TextShape {
   box: Box
   paragraphs: TextParagraph[]
   fill?: string
+  /** Of its corners. */
+  radius?: number
   padding?: Padding
   placeholder?: Placeholder
   /** What it takes from the layout: its padding and anchor, or also its position. */

@@ -24,6 +24,11 @@ four()
 \`\`\`
 
 ![A stack](stack.drawing.svg)
+
+## Count
+
+- **35 bits** for a year
+- **28 bits** to spare
 `
 
 export const ORBIT_FILES = {
@@ -66,9 +71,20 @@ function expectSun(bytes: Uint8Array): void {
   expect(red! - blue!).toBeGreaterThan(50)
 }
 
+/** On the slide it is about 2.3 font sizes wide. In a wider font, a tight box would break its unit. */
+function expectRoomForFigure(slide: Element): void {
+  const figure = findAll(slide, 'p:sp').find(({ textContent }) => /^35\sbits$/.test(textContent!))!
+  const widthInPoints = Number(readAttributes(figure, 'a:ext', 'cx')[0]) / 12_700
+  const fontSize = Number(readAttributes(figure, 'a:rPr', 'sz')[0]) / 100
+  expect(widthInPoints / fontSize).toBeGreaterThan(2.7)
+}
+
 /** @param bytes an export with notes */
 export function expectOrbitSlides(bytes: Uint8Array): void {
-  const slides = readPptx(bytes).slides.slice(1, 6)
+  const all = readPptx(bytes).slides
+  expectRoomForFigure(all[6]!.root)
+
+  const slides = all.slice(1, 6)
   const [start, turned, sharp, early, late] = slides
 
   expect(slides.map(({ title }) => title)).toEqual(['Orbit', 'Orbit', 'Orbit', 'Stack', 'Stack'])
@@ -100,6 +116,9 @@ export function expectOrbitSlides(bytes: Uint8Array): void {
   expect([early!.clicks, late!.clicks]).toEqual([[['two()']], [['three()'], ['four()']]])
   expect(readAttributes(late!.root, 'p:cTn', 'nodeType').filter(type => type === 'clickEffect')).toHaveLength(1)
   expect([early!.root, late!.root].map(listHighlightedLines)).toEqual([['two()'], ['four()']])
+
+  const panel = findAll(late!.root, 'p:sp').find(({ textContent }) => textContent!.includes('four()'))!
+  expect(readAttributes(panel, 'a:prstGeom', 'prst')).toEqual(['roundRect'])
 
   // A mirrored label stays upright text.
   expect(readPlace(late!.root, 'Top').degrees).toBe(0)

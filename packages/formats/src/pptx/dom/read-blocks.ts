@@ -3,6 +3,7 @@ import type { TableCell, TableShape, TextParagraph, TextRun, TextShape } from '.
 import type { ClickReader } from './read-clicks.ts'
 import type { LinkResolver } from './read-runs.ts'
 import { getHangingIndent } from '#compiler/typography'
+import { getTextInset } from '../boxes.ts'
 import { fixLineBreaks } from './fix-line-breaks.ts'
 import {
   getBackground,
@@ -45,6 +46,8 @@ const WIDTH_ALLOWANCE = 0.04
 /** A short label has a box of just its own width, in which a wider font would break a word. */
 const LABEL_ALLOWANCE = 0.3
 const MAX_LABEL_WIDTH = 160
+/** In font sizes. A big figure is wider than other labels, and as short. */
+const MAX_LABEL_LENGTH = 5
 
 function readParagraph(element: Element, nodes: Node[], { resolveLink, readClick }: SlideContext): TextParagraph {
   const { textAlign, direction, lineHeight, fontSize } = getComputedStyle(element)
@@ -241,10 +244,11 @@ export function readTextBlocks(blocks: Element[], role: TextShape['role'], conte
       indent: paragraph.indent ?? (paragraph.align === 'start' ? getInset(rect, paragraph.isRtl) : 0),
       spaceBefore: Math.max(0, rect.top - (column[index - 1]?.rect.bottom ?? rect.top)),
     }))
-    const { align, isRtl } = column[0]!.paragraph
+    const { align, isRtl, runs } = column[0]!.paragraph
     const available = role === 'title' ? blocks[0]?.closest('.slide-title')?.getBoundingClientRect() : undefined
     const spare = available ? (isRtl ? rect.left - available.left : available.right - rect.right) : 0
-    const isLabel = column.length === 1 && !column[0]!.isWrapped && rect.width < MAX_LABEL_WIDTH
+    const maxLabelWidth = Math.max(MAX_LABEL_WIDTH, MAX_LABEL_LENGTH * (runs[0]?.size ?? 0))
+    const isLabel = column.length === 1 && !column[0]!.isWrapped && rect.width < maxLabelWidth
     const extra = Math.max(spare, isLabel ? rect.width * LABEL_ALLOWANCE : Math.min(rect.width * WIDTH_ALLOWANCE, 16))
     const shift = align === 'center' ? extra / 2 : (align === 'end') === isRtl ? 0 : extra
     const box = toBox(new DOMRect(rect.x - shift, rect.y, rect.width + extra, rect.height), context.slide)
@@ -299,13 +303,18 @@ export function readCode(pre: Element, context: SlideContext): TextShape {
   const spare =
     style.alignContent === 'center' ? box.height - (pre.firstElementChild ?? pre).getBoundingClientRect().height : 0
   const top = Math.max(parsePixels(style.paddingTop), spare / 2)
+
+  const fill = getFill(pre)
+  const radius = fill ? parsePixels(style.borderTopLeftRadius) : 0
+  const reduce = (padding: number) => Math.max(0, padding - getTextInset(radius))
   return {
     type: 'text',
     role: 'other',
     box,
     paragraphs,
-    fill: getFill(pre),
-    padding: { left: parsePixels(style.paddingLeft), top, right: 0, bottom: 0 },
+    fill,
+    radius,
+    padding: { left: reduce(parsePixels(style.paddingLeft)), top: reduce(top), right: 0, bottom: 0 },
   }
 }
 

@@ -1,6 +1,6 @@
 /** Joins lines of text to labels, and puts each label into the box below it where it can. */
 import type { Box, ImageShape, Label, Padding, TextParagraph, TextPart, VectorShape } from '../types.ts'
-import { containsBox, getCenter, inflateBox, intersectBoxes, rotatePoint, uniteBoxes } from '../boxes.ts'
+import { containsBox, getCenter, getTextInset, inflateBox, intersectBoxes, rotatePoint, uniteBoxes } from '../boxes.ts'
 import { SINGLE_LINE_HEIGHT } from '../xml/text-xml.ts'
 
 export type PictureShape = (VectorShape | ImageShape) & { icon?: number }
@@ -52,9 +52,8 @@ function findBox(line: TextPart, earlier: LabelledShape[]): LabelledShape | unde
 
 /** A preset's text area is smaller than its box. */
 function getTextArea({ box, geometry }: VectorShape): Box {
-  const share = 1 - Math.SQRT1_2
-  if (geometry.type === 'ellipse') return inflateBox(box, (-box.width / 2) * share, (-box.height / 2) * share)
-  return inflateBox(box, geometry.type === 'roundRect' ? -geometry.radius * share : 0)
+  if (geometry.type === 'ellipse') return inflateBox(box, -getTextInset(box.width / 2), -getTextInset(box.height / 2))
+  return inflateBox(box, geometry.type === 'roundRect' ? -getTextInset(geometry.radius) : 0)
 }
 
 /** Returns the padding that moves text from the area's middle, or from its side, to where the lines are. */

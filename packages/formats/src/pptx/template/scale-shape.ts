@@ -44,7 +44,7 @@ function scaleShape(shape: Shape, transform: Transform): Shape {
 
   switch (shape.type) {
     case 'text':
-      return { ...scaleText(shape), box }
+      return { ...scaleLengths(scaleText(shape), scale, ['radius']), box }
     case 'group':
       return { ...shape, box, children: shape.children.map(child => scaleShape(child, transform)) }
     case 'table': {

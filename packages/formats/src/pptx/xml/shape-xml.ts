@@ -54,11 +54,12 @@ function renderBodyProperties(
 }
 
 function renderText(id: number, shape: TextShape, context: PartContext): string {
-  const { box, placeholder, inherits, fill, padding, paragraphs } = shape
+  const { box, placeholder, inherits, fill, radius, padding, paragraphs } = shape
   const properties = placeholder
     ? renderPlaceholderProperties(id, placeholder)
     : `<p:nvSpPr>${renderIdentity(id, `Text box ${id}`)}<p:cNvSpPr txBox="1"/><p:nvPr/></p:nvSpPr>`
-  const outline = inherits === 'frame' ? '' : renderOutline({ box, geometry: RECTANGLE })
+  const geometry: Geometry = radius ? { type: 'roundRect', radius } : RECTANGLE
+  const outline = inherits === 'frame' ? '' : renderOutline({ box, geometry })
   const frame = inherits ? outline : outline + renderFill(fill, context)
   const autofit = shape.shrinksToFit ? '<a:normAutofit/>' : undefined
   const body = inherits ? `<a:bodyPr>${autofit ?? ''}</a:bodyPr>` : renderBodyProperties('t', true, padding, autofit)

@@ -2,6 +2,5 @@
 export { listMissingParts } from './src/drawings/list-missing-parts.ts'
 export { mergeParts } from './src/drawings/merge-parts.ts'
 export { normalizeDrawings } from './src/drawings/normalize-drawings.ts'
-export { isDrawingFile } from './src/drawings/parse-part-href.ts'
 export { printPublicDrawings } from './src/drawings/print-public-drawing.ts'
 export { resolveDrawing } from './src/drawings/resolve-drawing.ts'

@@ -12,6 +12,7 @@ import {
   readCitedArticle,
   readOutline,
 } from '#compiler/outline'
+import { isDrawingFile } from '#compiler/utils'
 import {
   BLOCK_MARKERS,
   BLOCKS,
@@ -21,7 +22,7 @@ import {
   INLINE_MARKERS,
 } from '../../packages/compiler/test/private-content.ts'
 import { sampleCases } from '../../packages/compiler/test/sweep.ts'
-import { isDrawingFile, resolveDrawing } from '../../packages/diagrams/src/drawings/resolve-drawing.ts'
+import { resolveDrawing } from '../../packages/diagrams/src/drawings/resolve-drawing.ts'
 import { buildLesson } from '../../packages/editor/src/worker/lesson.ts'
 
 /** The slides as a site without `--notes` has them: with only the public lines of their notes. */

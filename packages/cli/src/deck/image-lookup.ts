@@ -15,11 +15,12 @@ import {
   getPlayerSize,
   getSvgSize,
   hasReferences,
+  isDrawingFile,
   isLocalPath,
   isMediaFile,
   isRemoteUrl,
 } from '#compiler/utils'
-import { isDrawingFile, resolveDrawing } from '#diagrams/drawings'
+import { resolveDrawing } from '#diagrams/drawings'
 import { findIcon } from '#diagrams/icons'
 import {
   checkQuickTime,

@@ -3,6 +3,12 @@ import type { FoundDrawing } from './image-lookup.ts'
 
 type DrawingLocation = Pick<FoundDrawing, 'file' | 'lineOffset'>
 
+const RE_DRAWING_FILE = /\.drawing\.svg$/i
+
+export function isDrawingFile(path: string): boolean {
+  return RE_DRAWING_FILE.test(path)
+}
+
 /** An outline has several drawings in one file. */
 export function getDrawingKey({ file, lineOffset = 0 }: DrawingLocation): string {
   return `${file}:${lineOffset}`

@@ -1,13 +1,8 @@
 import { listHrefUrls, normalizePath } from '#compiler/photos'
-import { decodePath } from '#compiler/utils'
+import { decodePath, isDrawingFile } from '#compiler/utils'
 
-const RE_DRAWING_FILE = /\.drawing\.svg$/i
 /** A scheme, a drive, a host or a root. */
 const RE_ABSOLUTE = /^(?:[a-z][a-z\d+.-]*:|[\\/])/i
-
-export function isDrawingFile(path: string): boolean {
-  return RE_DRAWING_FILE.test(path)
-}
 
 /** Returns the URLs to try for a `<use>` of another drawing's part. Any other `href` names no file. */
 export function parsePartHref(href: string, drawingUrl: string): { urls: string[]; id: string } | undefined {

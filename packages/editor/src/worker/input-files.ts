@@ -19,10 +19,11 @@ import {
   getPlayerSize,
   getSvgSize,
   hasReferences,
+  isDrawingFile,
   isMediaFile,
   isRemoteUrl,
 } from '#compiler/utils'
-import { isDrawingFile, resolveDrawing } from '#diagrams/drawings'
+import { resolveDrawing } from '#diagrams/drawings'
 import { listCopyPaths } from '#formats/downloads'
 import {
   checkQuickTime,

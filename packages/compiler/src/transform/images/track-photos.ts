@@ -7,7 +7,7 @@ import type { Article } from '../../model/article.ts'
 import type { PositionedDirective } from '../../model/directive.ts'
 import type { FoundImage, ImageLookup } from '../../model/image-lookup.ts'
 import type { DrawingScope } from './limit-drawings.ts'
-import { getDrawingKey, hasReferences } from '../../model/drawing-location.ts'
+import { getDrawingKey, hasReferences, isDrawingFile } from '../../model/drawing-location.ts'
 import { isMediaFile } from '../../model/media.ts'
 import { rewriteTree } from '../../model/tree.ts'
 import { findPublicNodes, listPublicBlocks } from '../public-content.ts'
@@ -24,7 +24,6 @@ interface PhotoTracker {
   addToDrawings: (article: Article, scope: DrawingScope) => Article
 }
 
-const RE_DRAWING_FILE = /\.drawing\.svg$/i
 const EMPTY_SCOPE: DrawingScope = { photoPaths: [], namedDrawings: [], shownDrawings: [] }
 
 function rewriteArticle(article: Article, enter: (node: Nodes) => Nodes | undefined): Article {
@@ -68,7 +67,7 @@ export function trackPhotos(original: Article, lookup?: ImageLookup): PhotoTrack
     return [
       ...drawings.flatMap(drawing => drawingUrls.get(getDrawingKey(drawing)) ?? []),
       ...(original.drawingUrls ?? []).filter(url => others.includes(url)),
-      ...(RE_DRAWING_FILE.test(cover) ? [cover] : []),
+      ...(isDrawingFile(cover) ? [cover] : []),
     ]
   }
 

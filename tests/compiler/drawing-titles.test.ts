@@ -1,11 +1,11 @@
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { compileOutline, readCitedArticle, readOutline } from '#compiler/outline'
+import { compileOutline, createOutlinePrompt, readCitedArticle, readOutline } from '#compiler/outline'
 import { createImageLookup } from '../../packages/cli/src/deck/image-lookup.ts'
 import { createProject } from '../../packages/cli/test/run-podium.ts'
-import { DRAWING_PROMPT } from '../../packages/compiler/src/outline/drawing-prompt.ts'
 
-const PROMISED_LENGTH = Number(/title of up to (\d+) characters/.exec(DRAWING_PROMPT)![1])
+const PROMPT = createOutlinePrompt(readCitedArticle('# Ponds\n\nFrogs lay eggs.\n', { file: 'a.md' }), 'a.md')
+const PROMISED_LENGTH = Number(/title of up to (\d+) characters/.exec(PROMPT)![1])
 /** They have many wide letters. */
 const SENTENCES = [
   'One channel may be backed by many connections at once',

@@ -61,7 +61,12 @@ it('compiles the backup once it is restored', async () => {
 it('keeps both earlier versions when the outline is revised again', async () => {
   const folder = copyProject()
   const output = join(folder, OUTLINE)
-  const original = { file: output, bytes: readFileSync(output), failedFacts: [], verifyMerge: () => true }
+  const original = {
+    file: output,
+    bytes: readFileSync(output),
+    deck: { failedFacts: [] } as never,
+    verifyMerge: () => true,
+  }
 
   await saveOutline(readText(output).replace('little power', 'hardly any power'), { output, original })
 

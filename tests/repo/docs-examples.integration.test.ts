@@ -23,9 +23,10 @@ const COPIED_FIXTURES = {
 }
 
 const DRAWINGS = Object.fromEntries(
-  readFileSync(resolveProjectPath('docs/guide/drawings.md'), 'utf8')
-    .matchAll(/^```svg \[(.+)\]\n([^`]+)/gm)
-    .map(([, name, source]) => [name!, source!]),
+  Array.from(
+    readFileSync(resolveProjectPath('docs/guide/drawings.md'), 'utf8').matchAll(/^```svg \[(.+)\]\n([^`]+)/gm),
+    ([, name, source]) => [name!, source!],
+  ),
 )
 
 /** This guide's examples are one file, which tests/talk/adapting-guide.integration.test.ts compiles. */

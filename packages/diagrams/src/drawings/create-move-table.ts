@@ -22,7 +22,7 @@ interface Slot {
 const MAX_TABLE_LENGTH = 1_000_000
 const PIVOT_TOLERANCE = 1e-6
 
-function formatNumbers(values: number[], unit = ''): string {
+function formatNumbers(values: readonly number[], unit = ''): string {
   return values.map(value => `${Number(value.toFixed(8))}${unit}`).join(',')
 }
 

@@ -3,8 +3,8 @@ import type { Element } from '@xmldom/xmldom'
 import type { DrawingProblem } from '#compiler'
 import type { MoveEntry, TransformFunction } from './types.ts'
 import { formatTransform, parseTransform } from './normalize-transform.ts'
-import { getLine, isInRange, readAttribute } from './parse-svg.ts'
 import { MAX_CLICKS, parseClickEntries } from './parse-click-entries.ts'
+import { getLine, isInRange, readAttribute } from './parse-svg.ts'
 
 const MAX_FUNCTIONS = 8
 const MOVE_FUNCTIONS = ['translate', 'rotate', 'scale']

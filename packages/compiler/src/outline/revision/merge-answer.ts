@@ -192,7 +192,7 @@ export async function mergeAnswer(
   if ('reasons' in draft) return draft
 
   // The answer's own drawings have passed, so this is a kept one that has lost a part.
-  const refusal = added.size > 0 && (await findRefusal(formatExcerpt({ drawings: draft.drawings }).text))
+  const refusal = added.size > 0 && (await findRefusal(formatExcerpt({ drawings: new Map(draft.drawings) }).text))
   if (refusal) return { reasons: [refusal.reason], summary: 'it removes a shared part that a slide still uses' }
 
   return { draft, removals, isWhole }

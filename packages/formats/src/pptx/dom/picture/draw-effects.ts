@@ -60,7 +60,7 @@ function copyWithStyles(element: Element): Element {
 
 function renderSvg({ element, matrix }: Effect, { x, y, width, height }: Box, canvas: HTMLCanvasElement): string {
   const ids = new Set(element.innerHTML.match(RE_DEFINITION_ID))
-  const definitions = Array.from(ids, id => element.ownerSVGElement!.getElementById(id))
+  const definitions = Array.from(ids, id => element.ownerSVGElement!.getElementById(id)!)
   const serialize = (elements: Iterable<Element>): string =>
     Array.from(elements, child => new XMLSerializer().serializeToString(copyWithStyles(child))).join('')
 

@@ -176,6 +176,19 @@ describe('what stays hidden', () => {
     },
   )
 
+  it.each([
+    ['plan.drawing.svg', '<img src=plan.drawing.svg>'],
+    ['plan.drawing.svg', "<img src = 'plan.drawing.svg'>"],
+    ['plan.drawing.svg', '![][plan]\n\n[plan]:plan.drawing.svg'],
+    ['plan[2].drawing.svg', '![]( plan[2].drawing.svg )'],
+  ])('includes %s, which a comment shows as %j', async (name, image) => {
+    const { output } = await compileDrawings(use(`${name}#plan`), {
+      'talk.md': `${ARTICLE}${IMAGE}<!--\n${image}\n-->\n`,
+      [name]: wrap(label('plan', 'ZQplan')),
+    })
+    expect(output).not.toContain('ZQ')
+  })
+
   it('excludes a drawing that public text shows too', async () => {
     const { problems } = await compileProject({
       ...SECRET,

@@ -3,7 +3,7 @@ import type { TextLookup } from '../model/compile-options.ts'
 
 /** The target of an image, a definition, an embed, a `src` attribute or a MyST directive. A copy's name has "(1)". */
 const RE_DRAWING_URL =
-  /(?<=\]\(<?|\]: <?|\[\[|src=["']|\{(?:figure|image)\} )(?:[^\n"<>()[\]]|\([^\n()]{0,30}\)){1,300}?\.drawing\.svg/gi
+  /(?<=\]\( ?<?|\]: {0,9}<?|\[\[|src ?= ?["']?|\{(?:figure|image)\} )(?![ '])(?:[^\n"<>()[\]]|\([^\n()]{0,30}\)|\[[^\n[\]]{0,30}\]){1,300}?\.drawing\.svg/gi
 
 export function listDrawingUrls(text = ''): string[] {
   return Array.from(text.match(RE_DRAWING_URL) ?? [], url => url.trim())

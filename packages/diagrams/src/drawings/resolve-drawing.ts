@@ -4,7 +4,7 @@ import type { DrawingLookups } from './types.ts'
 import { compileDrawing } from './compile-drawing.ts'
 import { PartLibrary } from './part-library.ts'
 
-interface ResolveDrawingOptions extends Pick<DrawingLookups, 'findIcon'>, DrawingAccess {
+interface ResolveDrawingOptions extends Pick<DrawingLookups, 'findIcon' | 'isDarkPhoto'>, DrawingAccess {
   /** The file to name in diagnostics. */
   file: string
   /** Its `<use>` elements are relative to this. Defaults to `file`. */

@@ -1,4 +1,5 @@
-/** Crops images, and finds those that a drawing may show. */
+/** Crops images, and finds the photos and shared parts that a drawing may show. */
+export { getDrawingKey, hasReferences, isDrawingFile } from './src/model/drawing-location.ts'
 export { limitDrawings } from './src/transform/images/limit-drawings.ts'
 export type { Region } from './src/transform/images/parse-region.ts'
 export { parseRegion, RE_CROP } from './src/transform/images/parse-region.ts'

@@ -1,7 +1,6 @@
 export { isLeak, isWrongResult } from './src/model/blocking-codes.ts'
 export { decodePath, decodeUrl } from './src/model/decode-url.ts'
 export { ArticleError, formatDiagnostic } from './src/model/diagnostics.ts'
-export { getDrawingKey, hasReferences, isDrawingFile } from './src/model/drawing-location.ts'
 export { isLocalPath } from './src/model/local-path.ts'
 export { getPlayerSize, isMediaFile } from './src/model/media.ts'
 export { isRemoteUrl, normalizeRemoteUrl } from './src/model/remote-url.ts'

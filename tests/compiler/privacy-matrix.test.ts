@@ -12,7 +12,7 @@ import {
   readCitedArticle,
   readOutline,
 } from '#compiler/outline'
-import { isDrawingFile } from '#compiler/utils'
+import { isDrawingFile } from '#compiler/photos'
 import {
   BLOCK_MARKERS,
   BLOCKS,

@@ -8,14 +8,12 @@ import { hashContent } from '#base/cache'
 import { rethrowUnlessSystemError } from '#base/errors'
 import { decodeFile } from '#base/text'
 import { attachDrawingLeaks } from '#compiler'
-import { RE_CROP } from '#compiler/photos'
+import { hasReferences, isDrawingFile, RE_CROP } from '#compiler/photos'
 import {
   decodeForSearch,
   decodePath,
   getPlayerSize,
   getSvgSize,
-  hasReferences,
-  isDrawingFile,
   isLocalPath,
   isMediaFile,
   isRemoteUrl,

@@ -1,5 +1,5 @@
-import { listHrefUrls, normalizePath } from '#compiler/photos'
-import { decodePath, isDrawingFile } from '#compiler/utils'
+import { isDrawingFile, listHrefUrls, normalizePath } from '#compiler/photos'
+import { decodePath } from '#compiler/utils'
 
 /** A scheme, a drive, a host or a root. */
 const RE_ABSOLUTE = /^(?:[a-z][a-z\d+.-]*:|[\\/])/i

@@ -1,7 +1,7 @@
 import type { Document, Element } from '@xmldom/xmldom'
 import type { DrawingSource, PartLookup } from '#compiler'
 import type { UseTarget } from './index-targets.ts'
-import { getDrawingKey } from '#compiler/utils'
+import { getDrawingKey } from '#compiler/photos'
 import { indexTargets } from './index-targets.ts'
 import { parsePartHref } from './parse-part-href.ts'
 import { DrawingError, getLine, MAX_LENGTH, parseSvg, quote, readHref } from './parse-svg.ts'

@@ -9,7 +9,7 @@ import { strToU8 } from 'fflate'
 import { attachDrawingLeaks } from '#compiler'
 import { isFontFile } from '#compiler/branding'
 import { findFontFamily } from '#compiler/measure'
-import { RE_CROP } from '#compiler/photos'
+import { hasReferences, isDrawingFile, RE_CROP } from '#compiler/photos'
 import {
   ArticleError,
   decodeForSearch,
@@ -18,8 +18,6 @@ import {
   decodeUrl,
   getPlayerSize,
   getSvgSize,
-  hasReferences,
-  isDrawingFile,
   isMediaFile,
   isRemoteUrl,
 } from '#compiler/utils'

@@ -1,5 +1,5 @@
 /**
- * Neighbouring shapes share one blur, and their halos lie below them all. Blurred one by one, the bands of a rainbow
+ * Neighbouring shapes share one blur, and their halos are behind them all. Blurred one by one, the bands of a rainbow
  * would show the background between them, and each would be an image in a PDF.
  */
 import type { DrawingPart, ShapePart } from './types.ts'

@@ -44,10 +44,10 @@ function mapTakenIds(source: string, fullSource: string, publicSource: string): 
   const written = listIds(source)
   const existing = listIds(fullSource)
   const seen = listIds(publicSource)
-  const taken = [...written].filter(id => existing.has(id) && !seen.has(id))
+  const conflictingIds = [...written].filter(id => existing.has(id) && !seen.has(id))
 
   return new Map(
-    taken.map((id): [string, string] => {
+    conflictingIds.map((id): [string, string] => {
       let number = 2
       while (existing.has(`${id}-${number}`) || written.has(`${id}-${number}`)) number++
       return [id, `${id}-${number}`]

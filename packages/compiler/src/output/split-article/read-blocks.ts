@@ -61,7 +61,7 @@ function getDefinedLabel(node: RootContent): string | undefined {
   return node.type === 'definition' ? node.identifier : undefined
 }
 
-/** Prepares a definition to stand in any place. */
+/** Prepares a definition to be copied into any part. */
 function detachDefinition(block: ArticleBlock): ArticleBlock {
   const source = `${block.text.trim()}\n\n`
   const text = block.isPublic ? source : `${RANGE_START}\n\n${source}${RANGE_END}\n\n`

@@ -40,7 +40,7 @@ export function countDisplayLines(
   return Math.max(...toRunsByFont(children, size, weight).map(runs => countLines(runs, width)))
 }
 
-/** Like `countDisplayLines`, without the room for the author's own font. A picture can give way to a second line. */
+/** Like `countDisplayLines`, without the margin for a custom font. A picture can shrink to fit a second line. */
 export function countTrackedLines(children: PhrasingContent[], size: number, width: number): number {
   const track = (run: TextRun) => (run.face.family === 'mono' ? run : { ...run, tracking: TITLE_TRACKING })
   return Math.max(...toRunsByFont(children, size, 'title').map(runs => countLines(runs.map(track), width)))

@@ -29,7 +29,7 @@ interface ImageSource {
 const RE_SELF_CONTAINED = /^(?:\x89PNG|\xFF\xD8\xFF|GIF8|BM|II\*\0|MM\0\*|\x01\0\0\0|\xD7\xCD\xC6\x9A|[\x01\x02]\0\t\0)/
 const RE_EMF_NAME = /\.emf$/i
 const EMF_SIGNATURE = '\x01\0\0\0'
-/** Stands in for an image that can't be drawn or cropped, so that what it covers stays covered. */
+/** Replaces an image that can't be drawn or cropped, so that what it covers stays covered. */
 const GREY_PIXEL = encodeLatin1('GIF89a\x01\0\x01\0\x80\0\0\xCC\xCC\xCC\0\0\0,\0\0\0\0\x01\0\x01\0\0\x02\x02D\x01\0;')
 
 export function createImageSource(archive: OfficeArchive, cropImage: CropImage): ImageSource {

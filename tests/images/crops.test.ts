@@ -14,7 +14,6 @@ import { createImageLookup } from '../../packages/cli/src/deck/image-lookup.ts'
 import { importDocument } from '../../packages/cli/src/import/import-document.ts'
 import { prepareDeckReading } from '../../packages/cli/src/reading-view/prepare-from-deck.ts'
 import { createProject } from '../../packages/cli/test/run-podium.ts'
-import { InputFiles } from '../../packages/editor/src/worker/input-files.ts'
 import { prepareOpenDocument } from '../../packages/formats/src/converters/prepare-open-document.ts'
 import { stripJpeg } from '../../packages/formats/src/images/strip-jpeg.ts'
 import { createPngChunk } from '../../packages/formats/src/images/strip-png.ts'
@@ -24,6 +23,10 @@ import { createWordDocument } from '../../packages/formats/test/converters/word-
 vi.mock('../../packages/editor/src/worker/crop-image.ts', async () => {
   return import('../../packages/cli/src/import/crop-image.ts')
 })
+
+// An earlier test file in this worker may have loaded the module without the mock.
+const path = '../../packages/editor/src/worker/input-files.ts?mocked'
+const { InputFiles }: typeof import('../../packages/editor/src/worker/input-files.ts') = await import(path)
 
 /** 400 × 200, with a blue upper left quarter. */
 function drawShot() {

@@ -82,6 +82,12 @@ describe('the reading view', () => {
     expect(new Set(codes)).toEqual(new Set(['ambiguous-comment']))
   })
 
+  it('names the line of a reference link whose definition may be in a template tag', () => {
+    const lost = findLostText('{% links %}\n\nPonds are wet.\nSee [frogs][pond].\n', 'a.md')
+
+    expect(lost.at(-1)).toMatchObject({ line: 4, reportedAs: 'broken-link' })
+  })
+
   it('keeps the number of a list item that looks like a heading', () => {
     const { passages } = buildReadingView('Mix it well.\n\n3. Add flour\n\nSlowly\n', { file: 'a.md' })
 

@@ -1,4 +1,5 @@
 import type { ClusterRun } from '../src/cluster-run.ts'
+import { hash } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
@@ -138,4 +139,13 @@ it.each([
   [undefined, [[]]],
 ])('round-trips a JSON diff from %j', (before, after) => {
   expect(applyJsonDiff(before, cloneJson(createJsonDiff(before, after) ?? null) ?? undefined)).toEqual(cloneJson(after))
+})
+
+it.each([
+  ['link-baselines.json', '89c51c4c16fcef15'],
+  ['link-baselines-2.json', '918cd17b835c6fb5'],
+])('never changes %s, because stored links are diffs against it', async (name, checksum) => {
+  const { packed } = JSON.parse(await readFile(join(import.meta.dirname, '../src', name), 'utf8'))
+
+  expect(hash('sha256', packed).slice(0, 16)).toBe(checksum)
 })

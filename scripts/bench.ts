@@ -6,7 +6,7 @@ import { parseCommandLine, projectRoot, runAndReport } from '../packages/cli/src
 
 const usage = `Usage: npm run bench [-- NAME[:ROW]...]
 Run the size and speed benchmarks against comparable tools. Fails if a limit is exceeded
-three times. An article's export, build or start may be 15% slower than with that release.
+three times.
   NAME  Run only the benchmarks whose names contain NAME, such as compiler, export, site, talk
   ROW   Run only this row of export (prose, math, diagrams, drawings, example, talk), build (prose, example),
         talk (first, later) or dev-server (start, articles, saves)`

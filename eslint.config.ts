@@ -94,6 +94,7 @@ export default antfu(
       'snippets/**',
       // The preset ignores every folder of this name.
       '!packages/compiler/src/output',
+      '!packages/compiler/test/output',
     ],
   },
   {

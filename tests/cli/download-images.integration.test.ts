@@ -17,7 +17,7 @@ import { saveCopy } from '../../packages/cli/src/remote-images/copies.ts'
 import { fetchUrl } from '../../packages/cli/src/remote-images/fetch-url.ts'
 import { createSvg, serveImages } from '../../packages/cli/test/remote-images/image-server.ts'
 import { createProject, readProject } from '../../packages/cli/test/run-podium.ts'
-import { BLOCK_MARKERS, createArticle, fill } from '../../packages/compiler/test/private-content.ts'
+import { BLOCK_MARKERS, createArticle, fill } from '../../packages/compiler/test/helpers/private-content.ts'
 import { InputFiles } from '../../packages/editor/src/worker/input-files.ts'
 import { getCopyStem } from '../../packages/formats/src/images/downloaded-copy.ts'
 

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import { ArticleError, compile, decodeArticle, readArticle } from '#compiler'
 import { restoreFormulas, toPlainText } from '#compiler/source'
-import { listPlacedContent } from '../../packages/compiler/test/content-placement.ts'
+import { listPlacedContent } from '../../packages/compiler/test/helpers/content-placement.ts'
 import { sampleCases } from '../../packages/compiler/test/sweep.ts'
 
 const files = ['hostile', 'articles'].flatMap(folder => {

@@ -5,7 +5,7 @@ import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { renderSlots } from '#client/markdown'
 import { compile } from '#compiler'
-import { renderSlideHtml } from '../../packages/compiler/test/render-slide.ts'
+import { renderSlideHtml } from '../../packages/compiler/test/helpers/render-slide.ts'
 import { scaleRuns } from '../../packages/compiler/test/sweep.ts'
 
 /** Text that a parser could take for a link, a tag, an entity, code or a quotation. Slidev's plugins do the rest. */

@@ -20,7 +20,7 @@ import {
   fill,
   INCLUDES,
   INLINE_MARKERS,
-} from '../../packages/compiler/test/private-content.ts'
+} from '../../packages/compiler/test/helpers/private-content.ts'
 import { sampleCases } from '../../packages/compiler/test/sweep.ts'
 import { resolveDrawing } from '../../packages/diagrams/src/drawings/resolve-drawing.ts'
 import { buildLesson } from '../../packages/editor/src/worker/lesson.ts'

@@ -22,7 +22,7 @@ import {
   createArticle,
   fill,
   INLINE_MARKERS,
-} from '../../packages/compiler/test/private-content.ts'
+} from '../../packages/compiler/test/helpers/private-content.ts'
 import { createNotebook } from '../../packages/formats/test/converters/helpers.ts'
 import { readPptxText } from '../../packages/formats/test/pptx/read-pptx.ts'
 import { launchBrowser } from './browser.ts'

@@ -6,8 +6,8 @@ import { raw } from 'hast-util-raw'
 import { describe, expect, it } from 'vitest'
 import { compile } from '../src/compile.ts'
 import { toPlainText } from '../src/model/nodes.ts'
-import { listPlacedContent } from './content-placement.ts'
-import { getVisibleText, normalizeText, renderNotesContent, renderSlideContent } from './render-slide.ts'
+import { listPlacedContent } from './helpers/content-placement.ts'
+import { getVisibleText, normalizeText, renderNotesContent, renderSlideContent } from './helpers/render-slide.ts'
 import { sampleCases } from './sweep.ts'
 
 interface Example {

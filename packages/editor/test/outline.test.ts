@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { splitNotes } from '#formats/read-slides'
-import { ARTICLE } from '../../compiler/test/outline-fixtures.ts'
+import { ARTICLE } from '../../compiler/test/helpers/outline-fixtures.ts'
 import { buildEditorDeck } from '../src/worker/build-deck.ts'
 import { InputFiles } from '../src/worker/input-files.ts'
 

@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { BLOCK_MARKERS, fill } from '../../../compiler/test/private-content.ts'
+import { BLOCK_MARKERS, fill } from '../../../compiler/test/helpers/private-content.ts'
 import { compileCourse } from '../../src/course/compile-course.ts'
 import { listLessons } from '../../src/course/list-lessons.ts'
 import { createProject } from '../run-podium.ts'

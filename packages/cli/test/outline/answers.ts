@@ -3,7 +3,7 @@ import type { OutlineRequest, OutlineResult } from '../../src/outline/request-ou
 import { join } from 'node:path'
 import { vi } from 'vitest'
 import { END_MARKER } from '#compiler/outline'
-import { ARTICLE } from '../../../compiler/test/outline-fixtures.ts'
+import { ARTICLE } from '../../../compiler/test/helpers/outline-fixtures.ts'
 import { loadCitedArticle } from '../../src/deck/cited-article.ts'
 import { checkDraft } from '../../src/outline/check-answer.ts'
 import { createTarget } from '../../src/outline/create-outline.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { ARTICLE, compileFile } from '../../../compiler/test/outline-fixtures.ts'
+import { ARTICLE, compileFile } from '../../../compiler/test/helpers/outline-fixtures.ts'
 import {
   createAnswer,
   createEdits,

@@ -3,7 +3,13 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { BLOCK_MARKERS, BLOCKS, createArticle, fill, OUTLINE_MARKERS } from '../../../compiler/test/private-content.ts'
+import {
+  BLOCK_MARKERS,
+  BLOCKS,
+  createArticle,
+  fill,
+  OUTLINE_MARKERS,
+} from '../../../compiler/test/helpers/private-content.ts'
 import { sampleCases } from '../../../compiler/test/sweep.ts'
 import { compileArticle } from '../../src/deck/compile.ts'
 import { renderHandout } from '../../src/reading-view/handout.ts'

@@ -1,7 +1,7 @@
 /** Private text starts with `ZQ`. */
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { BLOCK_MARKERS, createArticle, fill } from '../../../compiler/test/private-content.ts'
+import { BLOCK_MARKERS, createArticle, fill } from '../../../compiler/test/helpers/private-content.ts'
 import { compileCourse } from '../../src/course/compile-course.ts'
 import { compileArticle } from '../../src/deck/compile.ts'
 import { listSvgLabels } from '../../src/reading-view/html-text.ts'

@@ -3,7 +3,7 @@ import { globSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import process from 'node:process'
 import { ArticleError, readArticle } from '#compiler'
-import { findLostText } from '../packages/compiler/test/find-lost-text.ts'
+import { findLostText } from '../packages/compiler/test/helpers/find-lost-text.ts'
 
 type Outcome = 'complete' | 'reported' | 'refused' | 'dialect' | 'lost'
 

@@ -1,10 +1,10 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { buildReadingView } from '../src/build-reading-view.ts'
-import { listShownText } from './commonmark-text.ts'
-import { findLostText } from './find-lost-text.ts'
-import { punctuatedArticle } from './punctuated-prose.ts'
-import { scaleRuns } from './sweep.ts'
+import { buildReadingView } from '../../../src/build-reading-view.ts'
+import { listShownText } from '../../helpers/commonmark-text.ts'
+import { findLostText } from '../../helpers/find-lost-text.ts'
+import { punctuatedArticle } from '../../helpers/punctuated-prose.ts'
+import { scaleRuns } from '../../sweep.ts'
 
 const TABLE = '| a |\n| - |\n| b |'
 

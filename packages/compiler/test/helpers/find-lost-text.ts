@@ -1,9 +1,9 @@
 /** Every character that CommonMark and GFM show must be in the reading view, unless a diagnostic names its line. */
-import type { DiagnosticCode } from '../src/model/diagnostic-codes.ts'
-import type { ReadingPassage } from '../src/output/reading-view/create-reading-view.ts'
+import type { DiagnosticCode } from '../../src/model/diagnostic-codes.ts'
+import type { ReadingPassage } from '../../src/output/reading-view/create-reading-view.ts'
 import type { TextRun } from './commonmark-text.ts'
-import { buildReadingView } from '../src/build-reading-view.ts'
-import { compile } from '../src/compile.ts'
+import { buildReadingView } from '../../src/build-reading-view.ts'
+import { compile } from '../../src/compile.ts'
 import { getHtmlText, listShownText, toComparableText } from './commonmark-text.ts'
 
 export interface LostText extends TextRun {

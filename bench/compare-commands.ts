@@ -20,7 +20,9 @@ export const ARTICLES = {
 }
 
 export interface Command {
-  /** Node's arguments. The output path is appended. */
+  /** Defaults to Node. */
+  program?: string
+  /** The output path is appended. */
   args: string[]
   /** The output, which is deleted before each run. */
   out: string
@@ -35,7 +37,8 @@ const CACHED_OUTPUTS = ['builds/decks', 'pdf']
 const getCaches = (out: string) => ({ PODIUM_CACHE: `${out}-cache`, TMPDIR: `${out}-tmp` })
 
 /** Returns the seconds of one run. The command has caches of its own, which are empty on its first run. */
-export async function measureRun({ args, out, cwd, env, reusesOutputs }: Command): Promise<number> {
+export async function measureRun(command: Command): Promise<number> {
+  const { program = process.execPath, args, out, cwd, env, reusesOutputs } = command
   const caches = getCaches(out)
   await Promise.all(Object.values(caches).map(path => mkdir(path, { recursive: true })))
   const cachedOutputs = reusesOutputs ? [] : CACHED_OUTPUTS.map(name => join(caches.PODIUM_CACHE, name))
@@ -43,7 +46,7 @@ export async function measureRun({ args, out, cwd, env, reusesOutputs }: Command
 
   const variables = { ...process.env, ...caches, NODE_COMPILE_CACHE: undefined, ...env }
   const start = performance.now()
-  const { status, stderr } = spawnSync(process.execPath, [...args, out], { cwd, env: variables, encoding: 'utf8' })
+  const { status, stderr } = spawnSync(program, [...args, out], { cwd, env: variables, encoding: 'utf8' })
   if (status !== 0) throw new Error(`${args.join(' ')} failed:\n${stderr}`)
   return (performance.now() - start) / 1000
 }

@@ -4,6 +4,7 @@ import { isPng } from './strip-png.ts'
 
 const CHANNELS_BY_COLOUR_TYPE: Record<number, number> = { 0: 1, 2: 3, 3: 1, 4: 2, 6: 4 }
 const PALETTE = 3
+const FILTERS = { none: 0, sub: 1, up: 2, average: 3, paeth: 4 }
 /** Decoding a larger image would take too long. */
 const MAX_PIXELS = 20_000_000
 /** Deflate expands data up to 1,032 times, so this bounds what is inflated at once. */
@@ -59,14 +60,24 @@ function predictPaeth(left: number, above: number, upperLeft: number): number {
   return toLeft <= toAbove && toLeft <= toUpperLeft ? left : toAbove <= toUpperLeft ? above : upperLeft
 }
 
-/** Predictors by filter type. Each byte is stored as its difference from the prediction. */
-const PREDICTORS: ((left: number, above: number, upperLeft: number) => number)[] = [
-  () => 0,
-  left => left,
-  (_, above) => above,
-  (left, above) => (left + above) >> 1,
-  predictPaeth,
-]
+/**
+ * Restores a row in place. Each byte is stored as its difference from a prediction. Each filter has its own loop,
+ * because calling a different function for each byte takes several times as long.
+ * @param step the bytes of a pixel
+ */
+function unfilterRow(filter: number, row: Uint8Array, above: Uint8Array, step: number): void {
+  const { length } = row
+  if (filter === FILTERS.sub) {
+    for (let at = step; at < length; at++) row[at]! += row[at - step]!
+  } else if (filter === FILTERS.up) {
+    for (let at = 0; at < length; at++) row[at]! += above[at]!
+  } else if (filter === FILTERS.average) {
+    for (let at = 0; at < length; at++) row[at]! += ((at < step ? 0 : row[at - step]!) + above[at]!) >> 1
+  } else if (filter === FILTERS.paeth) {
+    for (let at = 0; at < length; at++)
+      row[at]! += at < step ? above[at]! : predictPaeth(row[at - step]!, above[at]!, above[at - step]!)
+  }
+}
 
 /** Inflates only as much as is read. Ends early if the data is damaged. */
 function* inflate(chunks: Uint8Array[]): Generator<Uint8Array> {
@@ -139,12 +150,11 @@ export function* readPixelRows(png: Png): Generator<Uint8Array> {
   const step = Math.ceil(bitsPerPixel / 8)
   let above: Uint8Array | undefined
   for (const filtered of readFilteredRows(png, bitsPerPixel)) {
-    const predict = PREDICTORS[filtered[0]!]
-    if (!predict) return
+    const filter = filtered[0]!
+    if (filter > FILTERS.paeth) return
+
     const row = filtered.subarray(1)
-    above ??= new Uint8Array(row.length)
-    for (let at = 0; at < row.length; at++)
-      row[at]! += at < step ? predict(0, above[at]!, 0) : predict(row[at - step]!, above[at]!, above[at - step]!)
+    unfilterRow(filter, row, above ?? new Uint8Array(row.length), step)
     above = row
     yield convertToRgba(row, png)
   }

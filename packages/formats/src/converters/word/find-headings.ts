@@ -11,6 +11,8 @@ const MAX_HEADING_LENGTH = 80
 /** How much larger than the body text a line must be to count as a heading. */
 const MIN_HEADING_SCALE = 1.15
 const MIN_BOLD_HEADINGS = 3
+/** A cover has lines of one size in a row too, but less than this share of the text. */
+const MIN_BODY_SHARE = 1 / 3
 const COVER_ROLES: Role[] = ['title', 'subtitle', 'author', 'date']
 
 const getText = ({ spans }: WordParagraph) => toPlainText(toPhrasing(spans))
@@ -18,11 +20,25 @@ const getText = ({ spans }: WordParagraph) => toPlainText(toPhrasing(spans))
 const isShortLine = (paragraph: WordParagraph) =>
   getText(paragraph).length <= MAX_HEADING_LENGTH && !/[.,;]$|___|……/.test(getText(paragraph))
 
+const getLineSize = ({ spans }: WordParagraph) => Math.min(...spans.filter(hasText).map(span => span.size))
+
+/** Whether most lines of a size are followed by another, which headings aren't. */
+function isRunningText(paragraphs: WordParagraph[], size: number): boolean {
+  const sizes = paragraphs.map(getLineSize)
+  const nextSizes = sizes.flatMap((own, index) => (own === size ? [sizes[index + 1]] : []))
+  return nextSizes.filter(next => next === size).length > nextSizes.length / 2
+}
+
+/** The most common size, unless that is the small type of listings or notes below running text. */
 function findBodySize(paragraphs: WordParagraph[]): number {
   const lengths = new Map<number, number>()
   for (const span of paragraphs.flatMap(({ spans }) => spans))
     lengths.set(span.size, (lengths.get(span.size) ?? 0) + getSpanText(span).length)
-  return [...lengths].sort((a, b) => b[1] - a[1])[0]?.[0] ?? 0
+
+  const sizes = [...lengths].sort((a, b) => b[1] - a[1])
+  const total = sizes.reduce((sum, [, length]) => sum + length, 0)
+  const running = sizes.filter(([size, length]) => length >= MIN_BODY_SHARE * total && isRunningText(paragraphs, size))
+  return Math.max(sizes[0]?.[0] ?? 0, ...running.map(([size]) => size))
 }
 
 const isBold = ({ spans }: WordParagraph) =>
@@ -70,7 +86,7 @@ function inferHeadings(paragraphs: WordParagraph[], blocks: WordBlock[]): void {
   const bold = findBoldHeadings(blocks)
   const listContent = findListContent(blocks)
   const getSize = (paragraph: WordParagraph) => {
-    const size = Math.min(...paragraph.spans.filter(hasText).map(span => span.size))
+    const size = getLineSize(paragraph)
     if (size >= bodySize * MIN_HEADING_SCALE) return size
     return paragraph === bold.title ? bodySize + 1 : bold.headings.has(paragraph) ? bodySize : 0
   }

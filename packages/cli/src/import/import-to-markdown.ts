@@ -105,7 +105,8 @@ export async function importToMarkdown(source: string, options: ImportCommandOpt
   const unit = format === 'pptx' ? 'slide' : 'page'
 
   async function convert(draftFolder: string, setStatus: SetStatus) {
-    const reportProgress = (done: number, total: number) => setStatus(`${done} of ${total}`)
+    const reportProgress = (done: number, total: number, counted = '') =>
+      setStatus(`${done} of ${total} ${counted}`.trim())
     const target = createImportTarget(draftFolder, basename(output.imageFolder), reportProgress)
 
     const markdown = await nameErrors(source, () => readMarkdown(url?.href ?? source, format, target, options))

@@ -1,5 +1,5 @@
 import { registerHooks } from 'node:module'
-import { expect, it, onTestFinished } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { readPdf } from '../../src/import/pdf/read-pdf.ts'
 import { createPdf, PROSE, writeImage, writeText } from './create-sample-pdf.ts'
 import { createRecordingTarget } from './record-import.ts'
@@ -17,6 +17,19 @@ it('keeps and lists a scanned page among others', async () => {
 
   expect(markdown).toContain('![](1.')
   expect(target.omissions).toContain('2: pages that are only images')
+})
+
+it('reports progress while it saves figures too', async () => {
+  const target = { ...createRecordingTarget(), reportProgress: vi.fn() }
+
+  await readPdf(await createPdf([{ content: [writeText(PROSE, 40, 400)] }, SCAN]), target)
+
+  expect(target.reportProgress.mock.calls).toEqual([
+    [1, 2],
+    [2, 2],
+    [1, 2, 'pages searched for figures'],
+    [2, 2, 'pages searched for figures'],
+  ])
 })
 
 it("doesn't let a result without headings be read as pasted PDF text", async () => {

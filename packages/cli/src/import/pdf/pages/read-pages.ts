@@ -55,6 +55,8 @@ export async function readPages(pdf: PDFDocumentProxy, target: ImportTarget): Pr
   for (const scan of scans) {
     pages.push(await saveFigures(scan, hasText ? findFigures(scan, style, target) : [], target))
     scan.view.page.cleanup()
+
+    target.reportProgress(pages.length, scans.length, 'pages searched for figures')
     await yieldToProgress()
   }
   return pages

@@ -6,17 +6,35 @@ import { describe, expect, it } from 'vitest'
 import { resolveProjectPath } from '#base/paths'
 import { createProject } from '../../packages/cli/test/run-podium.ts'
 
-/** Runs `.ci/run` as an ordinary user who can install nothing, with an `npm` that only prints what it runs. */
-function runCi(scripts: string[], failingScript = '') {
+/** Only prints what it runs. */
+const MOCK_NPM = `#!/bin/sh
+[ "$1" = ci ] || echo "ran $2, as: $*"
+[ "\${2:-$1}" != "$FAILING_SCRIPT" ]
+`
+
+/** The package suite and the browser suite each end only after the other has started. */
+const WAITING_NPM = `#!/bin/sh
+cd "$(dirname "$0")"
+touch "started-$2"
+case $2 in test:package | test:e2e) ;; *) exit 0 ;; esac
+for _ in $(seq 60); do
+  [ -e started-test:package ] && [ -e started-test:e2e ] && exit 0
+  sleep 1
+done
+exit 1
+`
+
+/** Runs `.ci/run` as an ordinary user who can install nothing. */
+function runCi(scripts: string[], failingScript = '', npm = MOCK_NPM) {
   const programs = createProject({
     id: '#!/bin/sh\necho 1000\n',
     micromamba: '#!/bin/sh\nexit 1\n',
-    node: '#!/bin/sh\nexit 0\n',
-    npm: `#!/bin/sh\n[ "$1" = ci ] && exit\necho "ran $2, as: $*"\n[ "$2" != "${failingScript}" ]\n`,
+    node: '#!/bin/sh\necho "node $*"\n',
+    npm,
   })
   for (const name of readdirSync(programs)) chmodSync(join(programs, name), 0o755)
 
-  const env = { PATH: programs + delimiter + process.env.PATH }
+  const env = { PATH: programs + delimiter + process.env.PATH, FAILING_SCRIPT: failingScript }
   const { status, stdout } = spawnSync('bash', [resolveProjectPath('.ci/run'), ...scripts], { env, encoding: 'utf8' })
   return { status, stdout, ran: stdout.match(/(?<=^ran )[^,]+/gm)?.sort() }
 }
@@ -34,8 +52,20 @@ describe.runIf(process.platform !== 'win32')('.ci/run (needs Bash)', () => {
     expect(result.stdout).toContain('test:e2e not run')
   })
 
-  it('runs the other slow suites if one fails', () => {
-    expect(runCi([], 'test:integration')).toMatchObject({ status: 1, ran: ALL })
+  it('runs nothing if npm ci fails', () => {
+    expect(runCi([], 'ci')).toMatchObject({ status: 1, ran: undefined })
+  })
+
+  it.each(['test:integration', 'test:package'])('runs the other slow suites if %s fails', script => {
+    expect(runCi([], script)).toMatchObject({ status: 1, ran: ALL })
+  })
+
+  it('builds the bundle before the slow suites', () => {
+    expect(runCi(['test:e2e', 'test:package']).stdout).toMatch(/^node .* scripts\/build-package\.ts\nran /)
+  })
+
+  it('runs the package suite beside the others', () => {
+    expect(runCi([], '', WAITING_NPM).status).toBe(0)
   })
 
   it("doesn't take an option for a script that passes", () => {

@@ -9,7 +9,7 @@ Run the size and speed benchmarks against comparable tools. Fails if a limit is 
 three times.
   NAME  Run only the benchmarks whose names contain NAME, such as compiler, export, site, talk
   ROW   Run only this row of export (prose, math, diagrams, drawings, example, talk), build (prose, example),
-        talk (first, later) or dev-server (start, articles, saves)`
+        import (pptx, pdf, html, docx), talk (first, later) or dev-server (start, articles, saves)`
 
 /** Runs bench/*.bench.ts in sequence, optionally filtered by name. */
 await runAndReport(async () => {

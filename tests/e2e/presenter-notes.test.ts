@@ -1,6 +1,7 @@
 import { basename } from 'node:path'
 import { expect, onTestFinished } from 'vitest'
 import { test } from './fixtures.ts'
+import { waitForSlide } from './geometry.ts'
 import { presentArticle } from './present-article.ts'
 
 const createSlide = (title: string) => `## ${title}\n\nOne sentence.\n\n<!-- note: Say ${title}. -->\n`
@@ -27,6 +28,8 @@ test('loads the neighbours’ notes ahead, and never reports loading notes as mi
   server.resolve()
   await expect.poll(readNotes).toContain('Say Three.')
 
+  // Clicks on a slide that is slow to load are dropped.
+  await waitForSlide(page)
   await page.keyboard.press('ArrowRight')
   await expect.poll(readNotes).toContain('Say Four.')
   await expect.poll(() => requested).toContain('5.json')

@@ -8,6 +8,6 @@ export interface ImportTarget {
    * @param page the page or slide, counted from 1
    */
   reportOmission: (description: string, page?: number) => void
-  /** @param counted what is counted, for a later pass over the same pages */
+  /** `counted` names what is counted, for a later pass over the same pages. */
   reportProgress: (done: number, total: number, counted?: string) => void
 }

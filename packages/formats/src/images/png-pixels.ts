@@ -63,7 +63,7 @@ function predictPaeth(left: number, above: number, upperLeft: number): number {
 /**
  * Restores a row in place. Each byte is stored as its difference from a prediction. Each filter has its own loop,
  * because calling a different function for each byte takes several times as long.
- * @param step the bytes of a pixel
+ * `step` is the number of bytes in a pixel.
  */
 function unfilterRow(filter: number, row: Uint8Array, above: Uint8Array, step: number): void {
   const { length } = row

@@ -278,5 +278,5 @@ export const siteTemplates: Dialect = {
   },
   tags: getTemplateTagEdits,
   line: ({ line, at, collected }) =>
-    RE_UNKNOWN.test(line) ? omitTag(collected, { tag: line.trim(), line: at }) : undefined,
+    RE_UNKNOWN.test(line) ? omitTag(collected, { tag: line.trim(), line: at, isAlone: true }) : undefined,
 }

@@ -88,6 +88,16 @@ describe('the reading view', () => {
     expect(lost.at(-1)).toMatchObject({ line: 4, reportedAs: 'broken-link' })
   })
 
+  it('keeps the brackets of [i][j] after a template tag inside a sentence', () => {
+    const { passages } = buildReadingView('# Cells\n\nAsk {{ site.author }} about it.\n\nRead cell [i][j] first.\n', {
+      file: 'a.md',
+    })
+    const html = passages.map(({ leadHtml, bodyHtml }) => leadHtml + bodyHtml).join('')
+
+    expect(html).not.toContain('site.author')
+    expect(html).toContain('cell [i][j] first')
+  })
+
   it('keeps the number of a list item that looks like a heading', () => {
     const { passages } = buildReadingView('Mix it well.\n\n3. Add flour\n\nSlowly\n', { file: 'a.md' })
 

@@ -17,6 +17,12 @@ export interface WrittenTag {
   line: number
 }
 
+/** A tag that only the site can render. */
+export interface OmittedTag extends WrittenTag {
+  /** Whether nothing else is on its line. */
+  isAlone: boolean
+}
+
 /** Content that dialect rules take out of the text for later steps. */
 export interface CollectedContent {
   /** Texts of inline footnotes. */
@@ -25,8 +31,7 @@ export interface CollectedContent {
   inclusions: Include[]
   /** Set once the includes are resolved. */
   hasMissingInclude?: boolean
-  /** Tags that only the site can render. */
-  omittedTags: WrittenTag[]
+  omittedTags: OmittedTag[]
   /** Warnings about Podium's own components. */
   componentProblems: LineProblem[]
   /** Shared by the article and its included files. Undefined without a bibliography. */
@@ -45,8 +50,8 @@ export function collectFootnote({ footnotes }: CollectedContent, content: string
 }
 
 /** Stores a tag that only the site can render, and returns the empty text that replaces it. */
-export function omitTag({ omittedTags }: CollectedContent, { tag, line }: WrittenTag): string {
-  omittedTags.push({ tag, line })
+export function omitTag({ omittedTags }: CollectedContent, { tag, line, isAlone }: OmittedTag): string {
+  omittedTags.push({ tag, line, isAlone })
   return ''
 }
 

@@ -5,6 +5,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { describe, expect, it } from 'vitest'
+import { BUDGETS } from '../budgets.ts'
 import { test } from './fixtures.ts'
 import { waitForSlide } from './geometry.ts'
 import { decksToTest, readSourceSlides } from './source-slides.ts'
@@ -59,6 +60,13 @@ it('has the styles of only the layouts that the deck uses', () => {
   const css = sheets.map(name => readFileSync(join(assets, name), 'utf8')).join('')
 
   expect(['picture', 'timeline'].filter(layout => css.includes(`.podium.${layout}`))).toEqual(['picture'])
+})
+
+it('loads few files to start Slidev and show the second slide', () => {
+  const html = readFileSync(join(site, 'en', 'index.html'), 'utf8')
+  const files = html.match(/<(?:link|script) [^>]*"\.\/assets\//g)
+
+  expect(files!.length).toBeLessThanOrEqual(BUDGETS.secondSlideRequests)
 })
 
 it('explains that navigation needs a web server when opened from disk, and links to the PDF', async () => {

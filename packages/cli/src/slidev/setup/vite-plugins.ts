@@ -38,6 +38,7 @@ import { createScanEditedDeckPlugin } from '../scan-edited-deck.ts'
 import { createSkipUnocssPlugin } from '../skip-unocss.ts'
 import { createSourceLinesPlugin } from '../source-lines.ts'
 import { createStaleDeckPlugin } from '../stale-deck-plugin.ts'
+import { createStartupChunkPlugin } from '../startup-chunk-plugin.ts'
 import { createStripLocalPathsPlugin } from '../strip-local-paths.ts'
 import { createStripPrismStylesPlugin } from '../strip-prism-styles.ts'
 import { createStripUnusedClientPlugin } from '../strip-unused-client.ts'
@@ -94,6 +95,7 @@ async function createPlugins(options: ResolvedSlidevOptions): Promise<PluginOpti
     createOptimizeDepsPlugin(options),
     createJoinLayoutStylesPlugin(),
     createEntryPointsPlugin(),
+    createStartupChunkPlugin(),
     createStripSourceMapsPlugin(),
     createStripUnusedClientPlugin(options),
     createStripPrismStylesPlugin(),

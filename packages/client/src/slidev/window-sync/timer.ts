@@ -1,6 +1,6 @@
 /** Controls the presenter's timer, which starts at the first step of a talk. */
 import { sharedState, useNav } from '@slidev/client'
-import { watch } from 'vue'
+import { toRaw, watch } from 'vue'
 import { getFrontmatter } from '../../slide/frontmatter.ts'
 import { patchSharedState } from './shared-state.ts'
 
@@ -14,7 +14,9 @@ export function startTimer(): void {
   if (sharedState.timer.status !== 'stopped') return
 
   const minutes = Number(getFrontmatter(useNav().slides.value[0]!).minutes) || 0
-  patchSharedState({ timer: { ...sharedState.timer, status: 'running', startedAt: Date.now() - minutes * 60_000 } })
+  // A site posts the state to its other windows, which fails if it contains a reactive proxy.
+  const timer = toRaw(sharedState.timer)
+  patchSharedState({ timer: { ...timer, status: 'running', startedAt: Date.now() - minutes * 60_000 } })
 }
 
 /** Resets the timer for a new talk. The previous one may have run all night. */

@@ -185,6 +185,23 @@ it('takes all windows to the slide in a new presenter URL', async () => {
   for (const page of windows) await expect.poll(() => page.url()).toMatch(/\/animation$/)
 })
 
+it("shows the presenter's pointer in the other window after the timer has started", async () => {
+  const [presenter, projector] = await openWindows('silent')
+  await presenter.keyboard.press('ArrowDown')
+  await projector.waitForURL(/loud/)
+
+  const slide = (await presenter.locator('#slide-content').boundingBox())!
+  const pointer = projector.locator('#slide-content > .pointer-events-none > svg')
+
+  async function pointAt(percent: number): Promise<number> {
+    const x = slide.x + (slide.width * percent) / 100
+    // Only a change is sent, so each attempt moves twice.
+    for (const y of [10, 20]) await presenter.mouse.move(x, slide.y + y)
+    return pointer.evaluate(({ style }) => Number.parseFloat(style.left))
+  }
+  for (const percent of [25, 75]) await expect.poll(() => pointAt(percent)).toBeCloseTo(percent, 0)
+})
+
 describe('letter shortcuts', () => {
   async function openSlide(url = `${site.url}#/2`): Promise<Page> {
     const page = await createPage()
@@ -244,6 +261,17 @@ describe('letter shortcuts', () => {
     await pressKey(page, 'в', 'KeyD')
     expect(await field.inputValue()).toBe('в')
     expect(await readEffects(page)).toEqual(['dark', 'fullscreen', 'goto'])
+  })
+
+  it("open the Go to field in front of the site's header", async () => {
+    const page = await openSlide()
+    await page.keyboard.press('g')
+
+    const isInFront = (field: Element) => {
+      const { left, top, right } = field.getBoundingClientRect()
+      return [left + 1, right - 1].every(x => document.elementFromPoint(x, top + 1) === field)
+    }
+    await expect.poll(() => page.locator('#slidev-goto-input:focus').evaluate(isInFront)).toBe(true)
   })
 
   it('go by position in an HTML file', async () => {

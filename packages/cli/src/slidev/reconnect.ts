@@ -1,4 +1,4 @@
-import type { Plugin } from 'vite'
+import type { HtmlTagDescriptor, Plugin } from 'vite'
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { DROPPED_REQUEST_KEY, LAST_SLIDE_KEY, loadWithRetry } from '#client/slidev'
@@ -6,9 +6,17 @@ import { DROPPED_REQUEST_KEY, LAST_SLIDE_KEY, loadWithRetry } from '#client/slid
 const WORKER_URL = '/podium-steady.js'
 const RE_ENTRY_SCRIPT = /<script type="module" src="([^"]+)"><\/script>/
 
+const AFTER_LOADER_ID = 'after-loader'
+/** A busy browser paints while it parses, so the audience would see the loading screen before the last slide is back. */
+const WAIT_FOR_LOADER: HtmlTagDescriptor = {
+  tag: 'link',
+  attrs: { rel: 'expect', href: `#${AFTER_LOADER_ID}`, blocking: 'render' },
+  injectTo: 'head',
+}
+
 function renderLoader(entry: string): string {
   const scriptArguments = JSON.stringify([entry, WORKER_URL, LAST_SLIDE_KEY, DROPPED_REQUEST_KEY])
-  return `<script>(${loadWithRetry})(...${scriptArguments})</script>`
+  return `<script>(${loadWithRetry})(...${scriptArguments})</script><template id="${AFTER_LOADER_ID}"></template>`
 }
 
 /** Keeps a talk running through network changes by retrying dropped requests. */
@@ -29,7 +37,10 @@ export function createReconnectPlugin(): Plugin {
     transformIndexHtml: {
       // Before Vite adds a script of its own.
       order: 'pre',
-      handler: html => html.replace(RE_ENTRY_SCRIPT, (_, entry: string) => renderLoader(entry)),
+      handler: html => ({
+        html: html.replace(RE_ENTRY_SCRIPT, (_, entry: string) => renderLoader(entry)),
+        tags: [WAIT_FOR_LOADER],
+      }),
     },
   }
 }

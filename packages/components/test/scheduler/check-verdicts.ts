@@ -14,7 +14,8 @@ const WORDS_BY_FILTER: Record<string, RegExp> = {
   NodePorts: /port|used by/,
   NodeResourcesFit: /free|full|room|no GPU/,
   PodTopologySpread: /skew|label/,
-  InterPodAffinity: /pod|anti-affinity|refused|label| (?:is|are) /,
+  // A line can break at the hyphen.
+  InterPodAffinity: /pod|anti- ?affinity|refused|label| (?:is|are) /,
 }
 
 /** The words with which a node lost, by the plugin that must have given it fewer points than the winner. */

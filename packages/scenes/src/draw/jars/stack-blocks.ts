@@ -50,16 +50,17 @@ export function mergePods(pods: readonly JarPod[]): JarPod {
 function mergeSmallPods(pods: readonly JarPod[], unit: number, height: number): JarPod[] {
   const groups = pods.map(pod => [pod])
   const getGrowth = (group: JarPod[]) => Math.max(0, getMinHeight(group[0]!) - sumAmounts(group) * unit)
-  const isCrowded = () =>
-    sum(groups.map(getGrowth)) > height * MAX_GROWTH || sum(groups.map(([pod]) => getMinHeight(pod!))) > height
+  const isDistorted = () => sum(groups.map(getGrowth)) > height * MAX_GROWTH
+  const lacksRoom = () => sum(groups.map(([pod]) => getMinHeight(pod!))) > height
 
-  while (isCrowded()) {
+  while (isDistorted() || lacksRoom()) {
     const pairs = groups.slice(1).map((upper, index) => ({ index, lower: groups[index]!, upper }))
     const getCost = ({ lower, upper }: (typeof pairs)[number]) =>
       sumAmounts([...lower, ...upper]) * unit + (lower[0]!.colour === upper[0]!.colour ? 0 : height)
-    const [pair] = pairs
-      .filter(({ lower, upper }) => lower[0]!.state === upper[0]!.state && getGrowth(lower) * getGrowth(upper) > 0)
-      .sort((a, b) => getCost(a) - getCost(b))
+    const alike = pairs.filter(({ lower, upper }) => lower[0]!.state === upper[0]!.state)
+    const small = alike.filter(({ lower, upper }) => getGrowth(lower) * getGrowth(upper) > 0)
+    // Without room for every name, no block would have one, so a large block is shared too.
+    const [pair] = (small.length === 0 && lacksRoom() ? alike : small).sort((a, b) => getCost(a) - getCost(b))
     if (!pair) break
 
     groups.splice(pair.index, 2, [...pair.lower, ...pair.upper])

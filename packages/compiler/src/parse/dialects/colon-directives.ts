@@ -54,7 +54,7 @@ function convertLeafDirective({ line, at, collected }: LineContext): string | un
 
   const tag = line.trim()
   const markdown = convertTagToMarkdown({ name, args, tag, line: at, isAlone: true }, collected)
-  if (!markdown && !label) omitTag(collected, { tag, line: at, isAlone: true })
+  if (!markdown && !label) omitTag(collected, { tag, line: at, isBlock: true })
 
   const url = /^<(https?:.*)>$/.exec(markdown ?? '')?.[1]
   return indent + (label && url ? `[${label}](<${url}>)` : markdown || label)

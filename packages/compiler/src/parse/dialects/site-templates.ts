@@ -41,6 +41,8 @@ const RE_VARIABLE =
 const RE_NEXT_PANE = /^\s*\{\{-?\s*(?:tab|col|card|end)/i
 /** The text before a tag in a link's destination or an attribute. */
 const RE_URL_START = /(?:\]\(\s*|=["'])[^\s"')]*$/
+/** A link definition up to its destination. Footnotes look the same, but for their caret. */
+const RE_DEFINITION_START = /^[ \t>]*\[[^\]^][^\]]*\]:[ \t]*$/
 const VIDEOS: Record<string, string> = { youtube: 'https://youtu.be/', vimeo: 'https://vimeo.com/' }
 
 /** A tag and its offsets, before its name is known. */
@@ -101,7 +103,7 @@ function getTemplateTagEdits(context: TagContext): TextEdit[] {
       edits.push(...replaceDelimiters(text, found, closing, delimiters))
       skipTo = closing.end
     } else {
-      replaceWith(convertTagToMarkdown(template, collected) ?? omitTag(collected, found))
+      replaceWith(convertOrOmitTag(template, collected))
     }
   }
   return edits
@@ -139,20 +141,30 @@ function convertMdnMacro(inner: string): string | undefined {
   return /xref$/i.test(name) ? `\`${label ?? first}\`` : (label ?? first)
 }
 
-/** Whether a variable would be visible text, and not part of a URL or the page's own title. */
-function isVisibleText(text: string, start: number, end: number): boolean {
+/** Reports a variable only if it would be visible text, and not part of a URL or the page's own title. */
+function omitVariable({ tag, start, end, line }: FoundTag, { text, collected }: TagContext): string {
   const before = text.slice(Math.max(findLineStart(text, start), start - 200), start)
-  return (
-    !/^#{1,6}[ \t]+$|(?:\]\(|\]:[ \t]|=["']?|\/|<)[^\s"')]*$/.test(before) && !/^\/\w/.test(text.slice(end, end + 2))
-  )
+  const after = text.slice(end, end + 2)
+  // A definition without a destination would be a paragraph.
+  if (RE_DEFINITION_START.test(before) && /^(?:\s|$)/.test(after)) return '<>'
+
+  const isHidden = /^#{1,6}[ \t]+$|(?:\]\(|\]:[ \t]|=["']?|\/|<)[^\s"')]*$/.test(before) || /^\/\w/.test(after)
+  return isHidden ? '' : omitTag(collected, { tag, line, isBlock: false })
+}
+
+function convertOrOmitTag(template: TemplateTag, collected: CollectedContent): string {
+  const { tag, line, name, isAlone } = template
+  const isBlock = isAlone || RE_INCLUDE_NAME.test(name)
+  return convertTagToMarkdown(template, collected) ?? omitTag(collected, { tag, line, isBlock })
 }
 
 /**
  * Converts an output tag: `{{ "/img/x.png" | relative_url }}` → `/img/x.png`. Site variables are omitted. An unknown
  * expression is a tag if it is alone on its line; inside a sentence it may be the author's text.
  */
-function convertOutputTag(output: string, found: FoundTag, { text, collected }: TagContext): string | undefined {
-  const { tag, start, end, line, isAlone } = found
+function convertOutputTag(output: string, found: FoundTag, context: TagContext): string | undefined {
+  const { text, collected } = context
+  const { tag, end, line, isAlone } = found
   const endsPanes = isAlone && /^-?\s*end\b/.test(output) && !RE_NEXT_PANE.test(text.slice(end, end + 200))
   if (endsPanes) return PANES_END
 
@@ -165,17 +177,18 @@ function convertOutputTag(output: string, found: FoundTag, { text, collected }: 
 
   const [, name = '', rawArgs = ''] = /^(\w+)\((.*)\)$/s.exec(inner) ?? []
   const args = parseTagArguments(rawArgs)
-  if (name && (isAlone || args.named.size > 0))
-    return convertTagToMarkdown({ ...found, name, args }, collected) ?? omitTag(collected, found)
+  if (name && (isAlone || args.named.size > 0)) return convertOrOmitTag({ ...found, name, args }, collected)
 
   const macroText = isAlone ? undefined : convertMdnMacro(inner)
   if (macroText !== undefined) return macroText
-  if (RE_VARIABLE.test(inner)) return isVisibleText(text, start, end) ? omitTag(collected, found) : ''
+  if (RE_VARIABLE.test(inner)) return omitVariable(found, context)
   if (!isAlone) return undefined
 
   const [, wrapper = '', title = ''] = /^(\w+)\s+"([^"]+)"/.exec(inner) ?? []
   if (RE_PANE.test(wrapper)) return formatPaneStart(title)
-  return /^(?:end|\/|#)/.test(inner) || RE_PANE_GROUP.test(wrapper) ? '' : omitTag(collected, found)
+  return /^(?:end|\/|#)/.test(inner) || RE_PANE_GROUP.test(wrapper)
+    ? ''
+    : omitTag(collected, { tag, line, isBlock: true })
 }
 
 /** Returns replacement delimiters for wrappers whose content isn't Markdown: code, math, scripts and raw text. */
@@ -278,5 +291,5 @@ export const siteTemplates: Dialect = {
   },
   tags: getTemplateTagEdits,
   line: ({ line, at, collected }) =>
-    RE_UNKNOWN.test(line) ? omitTag(collected, { tag: line.trim(), line: at, isAlone: true }) : undefined,
+    RE_UNKNOWN.test(line) ? omitTag(collected, { tag: line.trim(), line: at, isBlock: true }) : undefined,
 }

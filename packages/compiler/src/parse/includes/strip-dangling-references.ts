@@ -10,8 +10,7 @@ const MESSAGE = 'a link here has no definition, so only its text is kept. Define
 /** Replaces `[text][name]` and `[text][]` with the text, if their definitions may be in something that is left out. */
 export function stripDanglingReferences(blocks: RootContent[], context: BodyContext): RootContent[] {
   const { omittedTags, hasMissingInclude } = context.collected
-  // A definition starts a line, so a tag inside a sentence can't hold one.
-  if (!omittedTags.some(({ isAlone }) => isAlone) && !hasMissingInclude) return blocks
+  if (!omittedTags.some(({ isBlock }) => isBlock) && !hasMissingInclude) return blocks
 
   const lines = new Set<number>()
   const stripped = rewriteTree(blocks, {

@@ -88,14 +88,32 @@ describe('the reading view', () => {
     expect(lost.at(-1)).toMatchObject({ line: 4, reportedAs: 'broken-link' })
   })
 
-  it('keeps the brackets of [i][j] after a template tag inside a sentence', () => {
-    const { passages } = buildReadingView('# Cells\n\nAsk {{ site.author }} about it.\n\nRead cell [i][j] first.\n', {
-      file: 'a.md',
-    })
-    const html = passages.map(({ leadHtml, bodyHtml }) => leadHtml + bodyHtml).join('')
+  function renderText(source: string) {
+    const { passages } = buildReadingView(`# Cells\n\n${source}\n`, { file: 'a.md' })
+    return passages.map(({ leadHtml, bodyHtml }) => leadHtml + bodyHtml).join('')
+  }
 
-    expect(html).not.toContain('site.author')
-    expect(html).toContain('cell [i][j] first')
+  it.each(['Ask {{ site.author }} about it.', 'Ask\n{{ site.author }}\nabout it.'])(
+    'keeps the brackets of [i][j] after the variable in %j',
+    sentence => {
+      const html = renderText(`${sentence}\n\nRead cell [i][j] first.`)
+
+      expect(html).not.toContain('site.author')
+      expect(html).toContain('cell [i][j] first')
+    },
+  )
+
+  it('keeps only the text of a reference link after an include that shares its line', () => {
+    expect(renderText('See [the frogs][pond] first.\n\nThe end. {% include links.html %}')).toContain(
+      'See the frogs first',
+    )
+  })
+
+  it.each(['{{ site.url }}', '{{ site.url }} "The manual"'])('shows no definition whose URL is %s', url => {
+    const html = renderText(`Read [the manual][docs] first.\n\n[docs]: ${url}`)
+
+    expect(html).toContain('Read the manual first')
+    expect(html).not.toContain('[docs]')
   })
 
   it('keeps the number of a list item that looks like a heading', () => {

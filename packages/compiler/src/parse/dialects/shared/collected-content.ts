@@ -19,8 +19,8 @@ export interface WrittenTag {
 
 /** A tag that only the site can render. */
 export interface OmittedTag extends WrittenTag {
-  /** Whether nothing else is on its line. */
-  isAlone: boolean
+  /** Whether it may stand for whole lines, which can define links. */
+  isBlock: boolean
 }
 
 /** Content that dialect rules take out of the text for later steps. */
@@ -50,8 +50,8 @@ export function collectFootnote({ footnotes }: CollectedContent, content: string
 }
 
 /** Stores a tag that only the site can render, and returns the empty text that replaces it. */
-export function omitTag({ omittedTags }: CollectedContent, { tag, line, isAlone }: OmittedTag): string {
-  omittedTags.push({ tag, line, isAlone })
+export function omitTag({ omittedTags }: CollectedContent, tag: OmittedTag): string {
+  omittedTags.push(tag)
   return ''
 }
 

@@ -263,15 +263,16 @@ describe('letter shortcuts', () => {
     expect(await readEffects(page)).toEqual(['dark', 'fullscreen', 'goto'])
   })
 
-  it("open the Go to field in front of the site's header", async () => {
+  it("open the Go to field below the site's header", async () => {
     const page = await openSlide()
     await page.keyboard.press('g')
 
-    const isInFront = (field: Element) => {
+    const isClear = (field: Element) => {
       const { left, top, right } = field.getBoundingClientRect()
-      return [left + 1, right - 1].every(x => document.elementFromPoint(x, top + 1) === field)
+      const isInFront = [left + 1, right - 1].every(x => document.elementFromPoint(x, top + 1) === field)
+      return isInFront && top > document.querySelector('#site-header')!.getBoundingClientRect().bottom
     }
-    await expect.poll(() => page.locator('#slidev-goto-input:focus').evaluate(isInFront)).toBe(true)
+    await expect.poll(() => page.locator('#slidev-goto-input:focus').evaluate(isClear)).toBe(true)
   })
 
   it('go by position in an HTML file', async () => {

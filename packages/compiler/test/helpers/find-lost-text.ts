@@ -18,7 +18,7 @@ function getPassageText({ titleHtml, leadHtml, bodyHtml, question = '', choices,
   return getHtmlText(titleHtml + leadHtml + bodyHtml) + question + choices.join('') + getHtmlText(answerHtml)
 }
 
-function getReadingText(source: string, file: string): string {
+export function getReadingText(source: string, file: string): string {
   const { title, passages } = buildReadingView(source, { file })
   return toComparableText(title + passages.map(getPassageText).join(''))
 }
@@ -40,7 +40,12 @@ function findMissingRuns(runs: TextRun[], readingText: string): TextRun[][] {
       readingText.slice(cursor, end).includes(text) && !readingText.includes(text, end)
     const mayBeChance = () => run.text.length === 1 || (index > cursor && runs.slice(position + 1).some(isPassed))
 
-    if (!hasText(run) || index < 0 || (group.some(hasText) && mayBeChance())) {
+    // A lost `^` may be found inside the next run that is shown.
+    const isOverlapped = ({ text }: TextRun) =>
+      readingText.slice(cursor, index + text.length).includes(text) && !readingText.includes(text, end)
+    const isInLaterRun = run.text.length === 1 && index > cursor && runs.slice(position + 1).some(isOverlapped)
+
+    if (!hasText(run) || index < 0 || isInLaterRun || (group.some(hasText) && mayBeChance())) {
       group.push(run)
     } else {
       cursor = end

@@ -28,12 +28,15 @@ const CODE_TALK = String.raw`
 const OTHER_TOOLS_MARKUP: Record<string, RegExp> = {
   'title block': /^% /,
   'definition': /^.+\n\n?: /m,
-  'container': /^::: \S/m,
+  'container': /^(?:> | {4})?::: \S/m,
   'leaf directive': /^::\w+\{/m,
   'attribute list': /^(?:#+ .*|> )?\{\.\w+\}$/m,
   'MkDocs admonition': /^(?:!!!|\?\?\?) .*\n+ {4}/m,
+  'MkDocs block': /^\/{3} \w+ \| [\s\S]*^\/{3}$/m,
+  'end of a kramdown list': /^[-*:] .+\n\n?\^$/m,
+  'line block': /(?:^|\n\n)\| .*\n\| (?!--- \|)/,
   'Docsify tip': /(?:^|\n\n)\?> /,
-  'table of contents': /^\[TOC\]$/m,
+  'table of contents': /^ *\[TOC\]$/m,
 }
 
 const word = fc.constant(WORD)
@@ -73,8 +76,13 @@ function formatWord(count: number): string {
   return `w${String(count).replace(/\d/g, digit => 'abcdefghij'[Number(digit)]!)}w`
 }
 
-/** On a line of its own, it starts a comment in every dialect, which is meant to be lost. */
-const RE_COMMENT_START = /^%%$/m
+/** Podium's own syntax, where CommonMark can't tell what should be shown. */
+const UNCOMPARABLE: Record<string, RegExp> = {
+  'start of a comment that is meant to be lost': /^%%$/m,
+  'display formula with lines that CommonMark reads as code': /^\$\$[^$]*\n {4}.*\$\$[.:]?$/m,
+  'indented text below a hidden list item':
+    /(?:%%[^%]*\n(?:-|1\.) |^(?:-|1\.) .*%%|^\^ (?:.+\n)+[-+*] )[\s\S]*\n\n {4}/m,
+}
 
 export const punctuatedArticle: fc.Arbitrary<string> = fc
   .tuple(fc.constantFrom('', '# Title\n\n## Part\n\n'), fc.array(block, { minLength: 1, maxLength: 6 }))
@@ -85,4 +93,4 @@ export const punctuatedArticle: fc.Arbitrary<string> = fc
     const hasMarkup = Object.values(OTHER_TOOLS_MARKUP).some(pattern => pattern.test(body))
     return hasMarkup ? `---\ndialect: gfm\n---\n\n${body}` : body
   })
-  .filter(article => !RE_COMMENT_START.test(article))
+  .filter(article => !Object.values(UNCOMPARABLE).some(pattern => pattern.test(article)))

@@ -15,7 +15,7 @@ import {
   isMarkedFormula,
   isParenthesesFormula,
   isSpacedDollarFormula,
-  leavesTableRow,
+  leavesBlock,
   RE_PARAGRAPH_BREAK,
   spansText,
 } from './formula-rules.ts'
@@ -140,7 +140,7 @@ export function parseFormulaAt(text: string, at: number, usesParentheses = false
     const [after = ''] = text.slice(end, end + CONTEXT_LENGTH).split('\n')
     const tex = /^[ \t]*>/.test(before) ? found.tex.replace(/\n[ \t]*>/g, '\n') : found.tex
     const candidate = { tex, before, after, usesParentheses }
-    if (closesInCode(candidate) || leavesTableRow(candidate) || isFormula?.(candidate) === false) continue
+    if (closesInCode(candidate) || leavesBlock(candidate) || isFormula?.(candidate) === false) continue
 
     return {
       // KaTeX needs an environment's delimiters.

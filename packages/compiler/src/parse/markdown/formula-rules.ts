@@ -29,6 +29,10 @@ const RE_PADDED_NAME = /^ (?!(?:and|or|to|vs|et|ou|und|oder) )\w+ $/
 
 export const RE_PARAGRAPH_BREAK = /\n[ \t>]*\n/
 const RE_HEADING_OR_FENCE = /\n(?: {0,3}#{1,6}[ \t]|[ \t>]*```)/
+/** The row below a table's header. */
+const RE_TABLE_RULE = /\n[ \t>]*\|(?: ?:?-+:? ?\|)+[ \t]*\n/
+/** Unlike TeX's opening quotes, which end with an apostrophe. */
+const RE_CODE_SPAN = /(?<![\\`])`[^`'\n]+`/
 const RE_DIRECTIVE = /<!--\s*(?:slide|note|answer):/
 /** The start of the next list item or table row. */
 const RE_NEXT_ITEM = /\n[ \t>]*(?:[-*+]|\d+[.)])[ \t]+(?:[*_[]|\p{L}{3})|\|[ \t]*\n[ \t>]*\|/u
@@ -62,6 +66,7 @@ export function isAlone({ before, after }: FormulaCandidate): boolean {
 export function spansText(tex: string): boolean {
   if (RE_HEADING_OR_FENCE.test(tex)) return true
   if (!RE_PARAGRAPH_BREAK.test(tex)) return false
+  if (RE_TABLE_RULE.test(tex) || RE_CODE_SPAN.test(tex)) return true
 
   // It would swallow a section's `slide: hide`, and so publish the rest of it.
   return RE_DIRECTIVE.test(tex) || tex.replace(RE_TEX_COMMENT, '').split(RE_PARAGRAPH_BREAK).some(isProseParagraph)
@@ -73,9 +78,10 @@ export function closesInCode({ tex, after }: FormulaCandidate): boolean {
   return backtickRuns.length % 2 === 1 && after.includes('`')
 }
 
-/** A table's row is one line. */
-export function leavesTableRow({ tex, before }: FormulaCandidate): boolean {
-  return /^[ \t>]*\| /.test(before) && tex.includes('\n')
+/** A table's row is one line, and a heading ends at a blank line at the latest. */
+export function leavesBlock({ tex, before }: FormulaCandidate): boolean {
+  if (/^[ \t>]*\| /.test(before)) return tex.includes('\n')
+  return /^[ \t>]*#{1,6} /.test(before) && RE_PARAGRAPH_BREAK.test(tex)
 }
 
 function isProseParagraph(paragraph: string): boolean {
@@ -89,11 +95,16 @@ const RE_TIGHT = /^[\p{L}\p{N}([{|+<=-](?:.*\S)?$/su
 const RE_LEADING_PUNCTUATION = /^\s*[,.;:!?)"'”’*/]/
 const RE_CLOSES_OWN_LINE = /\n[ \t>]*$/
 
+/** Whether the TeX has its lines to itself, even if the opening delimiter ends a line of text. */
+function isSetOff({ tex, before, after }: FormulaCandidate): boolean {
+  return (RE_LINE_START.test(before) || /^[ \t]*\n/.test(tex)) && RE_LINE_END.test(after)
+}
+
 /** For `$$`, `\\(`, `\\[` and environments, which are rarely text: a price range, a process ID or a mention. */
 export function isMarkedFormula(candidate: FormulaCandidate): boolean {
   const tex = candidate.tex.replace(RE_TEX_COMMENT, '')
   if (RE_COMMAND.test(tex) || isAlone(candidate)) return true
-  if (RE_PARAGRAPH_BREAK.test(tex)) return containsTex(tex) || RE_RELATION.test(tex)
+  if (RE_PARAGRAPH_BREAK.test(tex)) return isSetOff(candidate) && (containsTex(tex) || RE_RELATION.test(tex))
   if (RE_NEXT_ITEM.test(tex)) return false
   if (RE_TIGHT.test(tex) || RE_PADDED_NAME.test(tex)) return true
 
@@ -120,8 +131,8 @@ export function isDollarFormula({ tex, before, after }: FormulaCandidate): boole
   if (/[\\^]/.test(tex)) return true
 
   const isShell = /^[{(]\w/.test(after) && RE_SHELL_PREFIX.test(tex)
-  const leavesBlock = RE_NEXT_ITEM.test(tex) || RE_NEXT_BLOCK.test(tex)
-  return !isShell && !isPrice(tex) && !leavesBlock && !RE_MENTIONED_DOLLAR.test(tex)
+  const entersBlock = RE_NEXT_ITEM.test(tex) || RE_NEXT_BLOCK.test(tex)
+  return !isShell && !isPrice(tex) && !entersBlock && !RE_MENTIONED_DOLLAR.test(tex)
 }
 
 /** Whether two dollars belong together, rather than to two formulas. Only `\text{…}` can have dollars in it. */
@@ -146,10 +157,11 @@ const RE_SHELL_EXPANSION = /^(?:[({]\w|[#@])/
 
 /** With spaces inside the dollars, as in KaTeX's examples. "$ 5 or $ 10" and two shell prompts are text. */
 export function isSpacedDollarFormula({ tex, before, after }: FormulaCandidate): boolean {
-  if (!isExpression(tex)) return false
-  if (RE_COMMAND.test(tex)) return true
+  if (!isExpression(tex) || RE_CODE_SPAN.test(tex)) return false
 
   const isCurrencyOrShell = RE_WORD_END.test(before) || RE_SHELL_EXPANSION.test(after)
+  if (RE_COMMAND.test(tex)) return !isCurrencyOrShell || !tex.includes('\n')
+
   const isTwoPrompts = RE_CLOSES_OWN_LINE.test(tex) || (tex.includes('\n') && isVariable(tex))
   return !isCurrencyOrShell && !isTwoPrompts && RE_OPERAND.test(tex) && !/[$`]/.test(tex)
 }

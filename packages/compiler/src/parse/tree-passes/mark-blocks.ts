@@ -1,6 +1,6 @@
 /** Passes that record in a block's `data` what later stages can't read from the tree. */
 import type { Paragraph, PhrasingContent, RootContent } from 'mdast'
-import type { BodyContext } from '../context.ts'
+import type { BodyContext, TreeContext } from '../context.ts'
 import { parseHtmlComment } from '../../model/html-comments.ts'
 import { toPlainText, withData } from '../../model/nodes.ts'
 import { solutionNouns } from '../../text/word-lists/headings.ts'
@@ -14,9 +14,13 @@ const RE_NUMBERED = /^(?:table|tableau|tabelle|tabla|tabella|tabel)\s\d+(?:\.\d+
 const RE_ATTRIBUTES = /\{:? ?(?:[#.][a-z]|[a-z][\w-]+=["'[])[^{}]*\}$/i
 
 /** Flags caption paragraphs next to a table: `: Ponds {#tbl-ponds}`, `Table: Ponds`. */
-export function markTableCaptions(blocks: RootContent[]): RootContent[] {
+export function markTableCaptions(blocks: RootContent[], { text }: TreeContext): RootContent[] {
   const isBeside = (at: number) => [at - 1, at + 1].some(next => blocks[next]?.type === 'table')
-  return blocks.map((block, at) => (block.type === 'paragraph' && isBeside(at) ? toCaption(block) : block))
+  const isEscaped = ({ position }: Paragraph) => position && text.startsWith('\\:', position.start.offset)
+
+  return blocks.map((block, at) =>
+    block.type === 'paragraph' && isBeside(at) && !isEscaped(block) ? toCaption(block) : block,
+  )
 }
 
 function toCaption(block: Paragraph): Paragraph {

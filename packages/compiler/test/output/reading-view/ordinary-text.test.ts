@@ -2,16 +2,27 @@ import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { buildReadingView } from '../../../src/build-reading-view.ts'
 import { listShownText } from '../../helpers/commonmark-text.ts'
-import { findLostText } from '../../helpers/find-lost-text.ts'
+import { findLostText, getReadingText } from '../../helpers/find-lost-text.ts'
 import { punctuatedArticle } from '../../helpers/punctuated-prose.ts'
 import { scaleRuns } from '../../sweep.ts'
 
 const TABLE = '| a |\n| - |\n| b |'
+/** A marker that is all of a code span neither opens nor closes it. */
+const RE_COMMENT = /(?<!`)%%[\s\S]*?(?:(?<!`)%%|%%(?!`))/
 
 function listSilentLosses(source: string): string[] {
-  return findLostText(source, 'a.md')
-    .filter(({ reportedAs }) => reportedAs === undefined)
-    .map(({ line, text }) => `${line}: ${text}`)
+  const silent = findLostText(source, 'a.md').filter(({ reportedAs }) => reportedAs === undefined)
+
+  // A comment can join two blocks, which changes what follows it. That must then read as it does without the comment.
+  const comment = RE_COMMENT.exec(source)
+  if (comment?.[0].includes('\n') && silent.length > 0) {
+    const lastLine = source.slice(0, comment.index + comment[0].length).split('\n').length
+    const uncommented = source.replace(RE_COMMENT, '')
+    const isSame = getReadingText(uncommented, 'a.md') === getReadingText(source, 'a.md')
+    if (isSame && silent.every(({ line }) => line >= lastLine)) return listSilentLosses(uncommented)
+  }
+
+  return silent.map(({ line, text }) => `${line}: ${text}`)
 }
 
 describe('the comparison with CommonMark', () => {
@@ -44,7 +55,10 @@ describe('the reading view', () => {
       fc.property(punctuatedArticle, source => {
         expect(listSilentLosses(source), source).toEqual([])
       }),
-      { numRuns: scaleRuns(60, 50) },
+      {
+        numRuns: scaleRuns(60, 50),
+        examples: [['- %%a\n- b\n\n`%%c` d\n\n    one two\n    + three\n    four\n\nThe end.\n']],
+      },
     )
   })
 
@@ -66,6 +80,15 @@ describe('the reading view', () => {
     '| Key | Price |\n| - | - |\n| $? or ^C | 1 |\n| b | 5$ |',
     'White is {#fff}\n\nBlack is its opposite.',
     '::: print(a)\n\n::: print(a, b)',
+    '/// left | right are its two values.',
+    `${TABLE}\n\n\\: is an escaped colon.`,
+    '## The variable $$\n\n> - x = $$',
+    '- $$ is the ID\n\n| a | b |\n| - | - |\n| HEAD^ | $$\n| c | d |',
+    '$$ HEAD^\n\n    echo $$ now',
+    'Type it after the $ as `C:\\bin` or $ and wait.',
+    '- $$ is one\n- two\n\n= $$',
+    '$$\n\n1. US$ `a`\n\n    $$',
+    '- US$ price\n- C:\\bin\n- $(pwd)',
     '## Issues {#1 and #2}\n\nBoth are closed.',
   ])('keeps %j as typed', source => {
     expect(findLostText(source, 'a.md')).toEqual([])

@@ -24,7 +24,7 @@ const OWN_SYNTAX: Record<string, RegExp> = {
   'display formula with blank lines but no prose': /(?<!\\)\$\$(?:(?!\p{L}{3}(?: \p{L}+){3})[^$])+\$\$/gu,
   'inline formula': /(?<![\\$\p{L}\p{N}])\$(?![\s$])(?:\\.|(?!\n\s*\n)[^\\$])+(?<!\s)\$(?![\p{L}\p{N}])/gu,
   'padded formula': /(?<!\S)\$ (?:\S+|(?=[^$]*[\\^_=<>])(?:(?!\n\s*\n)[^$])+) \$(?![\p{L}\p{N}])/gu,
-  'padded formula with a command': /\$ (?=[^$\n]*\\[a-z])[^$\n\uFFFC]+ \$(?![\p{L}\p{N}])/gu,
+  'padded formula with a command': /\$ (?=[^$]*\\[a-z])(?:(?!\n[\s>-])[^$\uFFFC])+ \$(?![\p{L}\p{N}])/gu,
   'bracketed formula on its own lines': /^[ \t]*\\\[(?:(?!\n\s*\n|\\\])[\s\S])+\\\][ \t]*$/gm,
   'bracketed formula with TeX': /\\[([](?=(?:(?!\\[)\]]).)*(?:\\[a-z]|[\^_=]))(?:(?!\\[)\]]).)+\\[)\]]/gi,
   'heading ID': /(?<=^#{1,6} .*)\{#[\w-]+\}$/gm,

@@ -32,7 +32,7 @@ const OTHER_TOOLS_MARKUP: Record<string, RegExp> = {
   'leaf directive': /^::\w+\{/m,
   'attribute list': /^(?:#+ .*|> )?\{\.\w+\}$/m,
   'MkDocs admonition': /^(?:!!!|\?\?\?) .*\n+ {4}/m,
-  'MkDocs block': /^\/{3} \w+ \| [\s\S]*^\/{3}$/m,
+  'MkDocs block': /^\/{3} \w+ \| [\s\S]+^\/{3}$/m,
   'end of a kramdown list': /^[-*:] .+\n\n?\^$/m,
   'line block': /(?:^|\n\n)\| .*\n\| (?!--- \|)/,
   'Docsify tip': /(?:^|\n\n)\?> /,
@@ -80,8 +80,9 @@ function formatWord(count: number): string {
 const UNCOMPARABLE: Record<string, RegExp> = {
   'start of a comment that is meant to be lost': /^%%$/m,
   'display formula with lines that CommonMark reads as code': /^\$\$[^$]*\n {4}.*\$\$[.:]?$/m,
-  'indented text below a hidden list item':
-    /(?:%%[^%]*\n(?:-|1\.) |^(?:-|1\.) .*%%|^\^ (?:.+\n)+[-+*] )[\s\S]*\n\n {4}/m,
+  'indented text below a comment that crosses a list item':
+    /(?:%%[^%]*\n(?:-|1\.) |^(?:-|1\.) [^%\n]*%%[^%\n]*(?=\n))[\s\S]*\n\n {4}/m,
+  'indented text below a speaker note with a list item': /^\^ (?:.+\n)+[-+*] [\s\S]*\n\n {4}/m,
 }
 
 export const punctuatedArticle: fc.Arbitrary<string> = fc

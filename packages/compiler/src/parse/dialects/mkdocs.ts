@@ -30,9 +30,10 @@ export const mkdocs: Dialect = {
       // An admonition or a tab, with its indented content.
       /^([ \t]*)(?:(?:!!!|\?\?\?\+?) ?[\p{L}"][^\n]*|===[!+]? "[^\n]*)\n\s*?^\1(?: {4}|\t)\s*\S/mu,
       /^[ \t]*!!! ?(?:note|tip|info|warning|danger|example|important)(?: "[^\n]*")?[ \t]*$/im,
+      /^[ \t]*\/{3,} ?(?:note|tip|info|warning|danger|caption|details)(?: \| \S|[ \t]*$)/m,
+      /^[ \t]*\/{3,} ?(?:tab|admonition|success|question|example|important|caution|hint) \| \S/m,
       // A block with another name must be closed, because `///` also starts a documentation comment.
-      /^[ \t]*\/{3,} ?(?:note|tip|info|warning|danger|caption|details|tab(?= \|))(?: \| \S|[ \t]*$)/m,
-      /^[ \t]*\/{3,} ?[\w-]+ \| \S[\s\S]{0,20000}?^[ \t]*\/{3,}[ \t]*$/m,
+      /^[ \t]*\/{3,} ?[\w-]+ \| \S[\s\S]{1,20000}?^[ \t]*\/{3,}[ \t]*$/m,
       /\+\+(?:(?:ctrl|alt|shift|cmd)\+[a-z\d+-]{1,40}|enter|esc|tab)\+\+/,
       // Inline code with a language.
       /[ (](?=`#!(?:python|py|js|css|html|yaml|json) [^-])/,

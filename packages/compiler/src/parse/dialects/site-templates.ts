@@ -43,6 +43,7 @@ const RE_NEXT_PANE = /^\s*\{\{-?\s*(?:tab|col|card|end)/i
 const RE_URL_START = /(?:\]\(\s*|=["'])[^\s"')]*$/
 /** A link definition up to its destination. Footnotes look the same, but for their caret. */
 const RE_DEFINITION_START = /^[ \t>]*\[[^\]^][^\]]*\]:[ \t]*$/
+const RE_DEFINITION_END = /^[ \t]*(?:\n|$|(?<=[ \t])(?:["'(]|<!--))/
 const VIDEOS: Record<string, string> = { youtube: 'https://youtu.be/', vimeo: 'https://vimeo.com/' }
 
 /** A tag and its offsets, before its name is known. */
@@ -142,14 +143,19 @@ function convertMdnMacro(inner: string): string | undefined {
 }
 
 /** Reports a variable only if it would be visible text, and not part of a URL or the page's own title. */
-function omitVariable({ tag, start, end, line }: FoundTag, { text, collected }: TagContext): string {
+function omitVariable({ tag, start, end, line, isAlone }: FoundTag, { text, collected }: TagContext): string {
   const before = text.slice(Math.max(findLineStart(text, start), start - 200), start)
-  const after = text.slice(end, end + 2)
+  const after = text.slice(end, end + 200)
   // A definition without a destination would be a paragraph.
-  if (RE_DEFINITION_START.test(before) && /^(?:\s|$)/.test(after)) return '<>'
+  if (RE_DEFINITION_START.test(before) && RE_DEFINITION_END.test(after)) return '<>'
 
   const isHidden = /^#{1,6}[ \t]+$|(?:\]\(|\]:[ \t]|=["']?|\/|<)[^\s"')]*$/.test(before) || /^\/\w/.test(after)
-  return isHidden ? '' : omitTag(collected, { tag, line, isBlock: false })
+  const isParagraph = isAlone && /^[ \t]*(?:\n[ \t]*\n|\n?$)/.test(after)
+  return isHidden ? '' : omitTag(collected, { tag, line, isBlock: isParagraph && startsParagraph(text, start) })
+}
+
+function startsParagraph(text: string, start: number): boolean {
+  return /(?:^|\n[ \t]*\n)[ \t]*$/.test(text.slice(Math.max(0, start - 200), start))
 }
 
 function convertOrOmitTag(template: TemplateTag, collected: CollectedContent): string {

@@ -66,10 +66,12 @@ export function isAlone({ before, after }: FormulaCandidate): boolean {
 export function spansText(tex: string): boolean {
   if (RE_HEADING_OR_FENCE.test(tex)) return true
   if (!RE_PARAGRAPH_BREAK.test(tex)) return false
-  if (RE_TABLE_RULE.test(tex) || RE_CODE_SPAN.test(tex)) return true
+
+  const uncommented = tex.replace(RE_TEX_COMMENT, '')
+  if (RE_TABLE_RULE.test(uncommented) || RE_CODE_SPAN.test(uncommented)) return true
 
   // It would swallow a section's `slide: hide`, and so publish the rest of it.
-  return RE_DIRECTIVE.test(tex) || tex.replace(RE_TEX_COMMENT, '').split(RE_PARAGRAPH_BREAK).some(isProseParagraph)
+  return RE_DIRECTIVE.test(tex) || uncommented.split(RE_PARAGRAPH_BREAK).some(isProseParagraph)
 }
 
 /** Whether the closing delimiter is in a code span that opens after the opening one. */
@@ -95,9 +97,11 @@ const RE_TIGHT = /^[\p{L}\p{N}([{|+<=-](?:.*\S)?$/su
 const RE_LEADING_PUNCTUATION = /^\s*[,.;:!?)"'”’*/]/
 const RE_CLOSES_OWN_LINE = /\n[ \t>]*$/
 
-/** Whether the TeX has its lines to itself, even if the opening delimiter ends a line of text. */
+/** Whether the closing delimiter starts its line, or the TeX has its lines to itself. */
 function isSetOff({ tex, before, after }: FormulaCandidate): boolean {
-  return (RE_LINE_START.test(before) || /^[ \t]*\n/.test(tex)) && RE_LINE_END.test(after)
+  if (/\n[ \t]*$/.test(tex)) return true
+  // In `log_$$`, it is a process ID.
+  return /^[ \t]*\n/.test(tex) && !/[\w./-]$/.test(before) && RE_LINE_END.test(after)
 }
 
 /** For `$$`, `\\(`, `\\[` and environments, which are rarely text: a price range, a process ID or a mention. */
@@ -124,6 +128,10 @@ const RE_NEXT_BLOCK = /\n[ \t]*(?:[>|]|\d+[.)]) /
 /** The first of two shell variables: `${dir}/` and `$(pwd):`. */
 const RE_SHELL_PREFIX = /^\{\w+\}$|[/:=_.,"-]$/
 
+function entersBlock(tex: string): boolean {
+  return RE_NEXT_ITEM.test(tex) || RE_NEXT_BLOCK.test(tex)
+}
+
 /** Pandoc's rule: no whitespace inside either dollar, and no letter or digit outside. */
 export function isDollarFormula({ tex, before, after }: FormulaCandidate): boolean {
   const isDelimited = /\S$/.test(tex) && !/[\p{L}\p{N}]$/u.test(before) && !/^[\p{L}\p{N}$]/u.test(after)
@@ -131,8 +139,7 @@ export function isDollarFormula({ tex, before, after }: FormulaCandidate): boole
   if (/[\\^]/.test(tex)) return true
 
   const isShell = /^[{(]\w/.test(after) && RE_SHELL_PREFIX.test(tex)
-  const entersBlock = RE_NEXT_ITEM.test(tex) || RE_NEXT_BLOCK.test(tex)
-  return !isShell && !isPrice(tex) && !entersBlock && !RE_MENTIONED_DOLLAR.test(tex)
+  return !isShell && !isPrice(tex) && !entersBlock(tex) && !RE_MENTIONED_DOLLAR.test(tex)
 }
 
 /** Whether two dollars belong together, rather than to two formulas. Only `\text{…}` can have dollars in it. */
@@ -151,6 +158,7 @@ function isExpression(tex: string): boolean {
 }
 
 const RE_WORD_END = /[a-z\d\]]$/i
+const RE_BULLET = /\n[ \t]*[-*+] /
 const RE_OPERAND = /[\p{L}\p{N}]/u
 /** What follows the dollar of `$(pwd)`, `${dir}`, `$#` or `$@`. */
 const RE_SHELL_EXPANSION = /^(?:[({]\w|[#@])/
@@ -160,7 +168,7 @@ export function isSpacedDollarFormula({ tex, before, after }: FormulaCandidate):
   if (!isExpression(tex) || RE_CODE_SPAN.test(tex)) return false
 
   const isCurrencyOrShell = RE_WORD_END.test(before) || RE_SHELL_EXPANSION.test(after)
-  if (RE_COMMAND.test(tex)) return !isCurrencyOrShell || !tex.includes('\n')
+  if (RE_COMMAND.test(tex)) return !isCurrencyOrShell || !(entersBlock(tex) || RE_BULLET.test(tex))
 
   const isTwoPrompts = RE_CLOSES_OWN_LINE.test(tex) || (tex.includes('\n') && isVariable(tex))
   return !isCurrencyOrShell && !isTwoPrompts && RE_OPERAND.test(tex) && !/[$`]/.test(tex)

@@ -89,6 +89,7 @@ describe('the reading view', () => {
     '- $$ is one\n- two\n\n= $$',
     '$$\n\n1. US$ `a`\n\n    $$',
     '- US$ price\n- C:\\bin\n- $(pwd)',
+    'Write to log_$$\n\n    LOG=/tmp/log.$$',
     '## Issues {#1 and #2}\n\nBoth are closed.',
   ])('keeps %j as typed', source => {
     expect(findLostText(source, 'a.md')).toEqual([])
@@ -126,10 +127,25 @@ describe('the reading view', () => {
     },
   )
 
-  it('keeps only the text of a reference link after an include that shares its line', () => {
-    expect(renderText('See [the frogs][pond] first.\n\nThe end. {% include links.html %}')).toContain(
-      'See the frogs first',
-    )
+  it.each(['The end. {% include links.html %}', '{{ site.data.links }}'])(
+    'keeps only the text of a reference link that %j may define',
+    tag => {
+      expect(renderText(`See [the frogs][pond] first.\n\n${tag}`)).toContain('See the frogs first')
+    },
+  )
+
+  it('adds no URL to a sentence that starts like a definition', () => {
+    expect(renderText('[Update]: {{ site.author }} fixed the typo.')).toMatch(/\[Update\]:\s+fixed the typo/)
+  })
+
+  it.each([
+    '$$\n\\alpha = x^2\n\n% SECRET: use `align` here\ny = 2x\n$$',
+    'The recurrence is $$\nT(n) = 2T(n/2) + n\n\n% SECRET\n$$ for large inputs.',
+    'The energy is $$E = mc^2\n\n$$',
+    '> So $$\n> a = b^2\n>\n> $$ holds.',
+    'So$ \\alpha +\n\\beta $ is small.',
+  ])('reads %j as a formula, without its comments', source => {
+    expect(renderText(source)).not.toMatch(/\$|SECRET/)
   })
 
   it.each(['{{ site.url }}', '{{ site.url }} "The manual"'])('shows no definition whose URL is %s', url => {

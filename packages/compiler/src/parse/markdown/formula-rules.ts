@@ -31,7 +31,7 @@ export const RE_PARAGRAPH_BREAK = /\n[ \t>]*\n/
 const RE_HEADING_OR_FENCE = /\n(?: {0,3}#{1,6}[ \t]|[ \t>]*```)/
 /** The row below a table's header. */
 const RE_TABLE_RULE = /\n[ \t>]*\|(?: ?:?-+:? ?\|)+[ \t]*\n/
-/** Unlike TeX's opening quotes, which end with an apostrophe. */
+/** TeX's quotations also start with a backtick, but end with an apostrophe. */
 const RE_CODE_SPAN = /(?<![\\`])`[^`'\n]+`/
 const RE_DIRECTIVE = /<!--\s*(?:slide|note|answer):/
 /** The start of the next list item or table row. */
@@ -98,7 +98,7 @@ const RE_LEADING_PUNCTUATION = /^\s*[,.;:!?)"'”’*/]/
 const RE_CLOSES_OWN_LINE = /\n[ \t>]*$/
 
 /** Whether the closing delimiter starts its line, or the TeX has its lines to itself. */
-function isSetOff({ tex, before, after }: FormulaCandidate): boolean {
+function hasOwnLines({ tex, before, after }: FormulaCandidate): boolean {
   if (/\n[ \t]*$/.test(tex)) return true
   // In `log_$$`, it is a process ID.
   return /^[ \t]*\n/.test(tex) && !/[\w./-]$/.test(before) && RE_LINE_END.test(after)
@@ -108,7 +108,11 @@ function isSetOff({ tex, before, after }: FormulaCandidate): boolean {
 export function isMarkedFormula(candidate: FormulaCandidate): boolean {
   const tex = candidate.tex.replace(RE_TEX_COMMENT, '')
   if (RE_COMMAND.test(tex) || isAlone(candidate)) return true
-  if (RE_PARAGRAPH_BREAK.test(tex)) return isSetOff(candidate) && (containsTex(tex) || RE_RELATION.test(tex))
+  if (RE_PARAGRAPH_BREAK.test(tex)) {
+    // As text, it would show its TeX comments.
+    const hasComment = tex !== candidate.tex
+    return (hasComment || hasOwnLines(candidate)) && (containsTex(tex) || RE_RELATION.test(tex))
+  }
   if (RE_NEXT_ITEM.test(tex)) return false
   if (RE_TIGHT.test(tex) || RE_PADDED_NAME.test(tex)) return true
 

@@ -141,6 +141,8 @@ describe('the reading view', () => {
   it.each([
     '$$\n\\alpha = x^2\n\n% SECRET: use `align` here\ny = 2x\n$$',
     'The recurrence is $$\nT(n) = 2T(n/2) + n\n\n% SECRET\n$$ for large inputs.',
+    'Thus $$a = x^2\n\n% SECRET\nb = 2$$ holds.',
+    'Thus $$a = x^2 % SECRET\n\nb = 2$$ holds.',
     'The energy is $$E = mc^2\n\n$$',
     '> So $$\n> a = b^2\n>\n> $$ holds.',
     'So$ \\alpha +\n\\beta $ is small.',

@@ -157,6 +157,17 @@ describe('the reading view', () => {
     expect(html).not.toContain('[docs]')
   })
 
+  it.each([
+    '## The variable $$\n\n\\alpha\n$$',
+    'See $$\n\n| a | b |\n| - | - |\n| c | d |\n\n= 1\n$$',
+    '- $$ a\n- b\n\n= $$',
+  ])('keeps the dollars of %j, which are in different blocks', source => {
+    const { passages } = buildReadingView(`# Cells\n\n${source}\n`, { file: 'a.md' })
+    const html = passages.map(({ titleHtml, leadHtml, bodyHtml }) => titleHtml + leadHtml + bodyHtml).join('')
+
+    expect(html.match(/\$\$/g)).toHaveLength(2)
+  })
+
   it('keeps the number of a list item that looks like a heading', () => {
     const { passages } = buildReadingView('Mix it well.\n\n3. Add flour\n\nSlowly\n', { file: 'a.md' })
 

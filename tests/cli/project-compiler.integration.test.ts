@@ -1,27 +1,38 @@
+import type { Project } from '../../packages/cli/src/deck/project-config.ts'
 import { appendFileSync, existsSync, readdirSync, utimesSync } from 'node:fs'
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import process from 'node:process'
 import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { listFilesRecursively } from '#base/cache'
-import { resolveProjectPath } from '#base/paths'
+import { projectRoot, resolveProjectPath } from '#base/paths'
 import { loadProject, selectDecks } from '../../packages/cli/src/deck/project-config.ts'
 import { createProjectCompiler } from '../../packages/cli/src/project-compiler.ts'
 import { createClone, runNode } from '../talk/create-clone.ts'
+import { getArticlePath, SMALL_TALK_FILES } from '../talk/small-talk.ts'
 
 /** A cold compile takes a few seconds, or a minute on a busy machine. */
 const TIMEOUT_MS = 300_000
 
 let folder: string
+let project: Project
 let threads = 0
-const project = await loadProject()
 const createCompiler = (downloadImages = false) =>
   createProjectCompiler(project, selectDecks(project, 'en')[0]!, { short: true, outDir: folder, downloadImages })
     .compile
 const count = () => threads++
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'talk-'))
+  const root = join(folder, 'project')
+  for (const [path, text] of Object.entries(SMALL_TALK_FILES)) {
+    await mkdir(dirname(join(root, path)), { recursive: true })
+    await writeFile(join(root, path), text)
+  }
+
+  // The worker loads the project of the working directory.
+  process.chdir(root)
+  project = await loadProject()
   process.on('worker', count)
 })
 beforeEach(() => {
@@ -29,6 +40,7 @@ beforeEach(() => {
 })
 afterAll(async () => {
   process.off('worker', count)
+  process.chdir(projectRoot)
   await rm(folder, { recursive: true })
 })
 
@@ -112,6 +124,6 @@ it("shows a new clone's committed deck without compiling it, unless a source was
     await compile([], () => {})`
   const start = () => runNode(clone, '--input-type=module', '-e', program).stdout
   expect(start()).toBe('shown\ncompiling\n')
-  appendFileSync(join(clone, project.decks[0]!.article), '\nOne more sentence.\n')
+  appendFileSync(join(clone, getArticlePath('en')), '\nOne more sentence.\n')
   expect(start()).toBe('compiling\n')
 })

@@ -1,7 +1,8 @@
 import { appendFileSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { createClone, readText, removeScenes, runNode } from './create-clone.ts'
+import { readText, runNode } from './create-clone.ts'
+import { createSmallClone, getArticlePath } from './small-talk.ts'
 
 const ADDED_SECTIONS = `
 ## Flow {#flow}
@@ -38,10 +39,9 @@ process.exit()
 `
 
 it("shows the diagrams, images and custom slides of a clone's article", { timeout: 600_000 }, () => {
-  const clone = createClone()
+  const clone = createSmallClone()
   const write = (path: string, text: string) => writeFileSync(join(clone, path), text)
-  removeScenes(clone)
-  appendFileSync(join(clone, 'talk/article/introducing-kubernetes-architecture.en.md'), ADDED_SECTIONS)
+  appendFileSync(join(clone, getArticlePath('en')), ADDED_SECTIONS)
   write('talk/article/rack.svg', '<svg xmlns="http://www.w3.org/2000/svg" width="800" height="400"/>')
   write('talk/article/try.slide.md', '# Try it\n')
   write('mine.md', '---\nextends: kubernetes\nhide: [draft]\n---\n')

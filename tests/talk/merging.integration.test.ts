@@ -4,7 +4,8 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'
 import { expect, it } from 'vitest'
-import { createClone, readText, removeScenes } from './create-clone.ts'
+import { readText } from './create-clone.ts'
+import { createSmallClone } from './small-talk.ts'
 
 const SETUP = `
   import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
@@ -22,8 +23,7 @@ const SETUP = `
   await compile([], () => {})`
 
 it('merges each save of the article into an edited deck', { timeout: 600_000 }, () => {
-  const clone = createClone()
-  removeScenes(clone)
+  const clone = createSmallClone()
   const run = (...args: string[]) => spawnSync(process.execPath, args, { cwd: clone, encoding: 'utf8' })
 
   const saves = `
@@ -74,7 +74,7 @@ it('merges each save of the article into an edited deck', { timeout: 600_000 }, 
   expect(check.status, check.stderr).toBe(0)
   expect(check.stderr).not.toContain('.fr.md')
 
-  // Without its scenes, the French deck is out of date, so this checks a version that isn't committed.
+  // The French deck was never compiled, so this checks a version that isn't committed.
   const french = run('packages/cli/src/podium.ts', 'check', '--lang', 'fr', '--minutes', '60')
   expect(french.stderr).toMatch(/\.fr\.md: note: it still shows what \S+\.en\.md hides: exams/)
   expect(french.stderr).toMatch(/\.fr\.md: note: only \S+\.en\.md names an author/)

@@ -7,8 +7,7 @@ import {
   removeChecksumBlock,
 } from '../../packages/cli/src/slidev/checksum-block.ts'
 import { createClone, readText, runNode } from './create-clone.ts'
-
-const getArticle = (language: string) => `talk/article/introducing-kubernetes-architecture.${language}.md`
+import { getArticlePath } from './small-talk.ts'
 
 /** Creates the plugin as Slidev does, then saves the article twice if it is named. */
 const START = `import { appendFileSync } from 'node:fs'
@@ -37,7 +36,7 @@ const editFirstHeading = (text: string) => text.replace(/^#+ /m, '$&New: ')
 it('says nothing about a newer file time, other line endings or a hand edit', () => {
   const { clone, edit, start } = openClone()
   utimesSync(join(clone, 'slides.md'), 0, 0)
-  edit(getArticle('en'), text => `\uFEFF${text.replaceAll('\n', '\r\n')}`)
+  edit(getArticlePath('en'), text => `\uFEFF${text.replaceAll('\n', '\r\n')}`)
   expect(start('slides.md')).toBe('')
 
   edit('slides.md', text => `${text}\n# Mine\n`)
@@ -56,11 +55,11 @@ it('says nothing about a deck of 0.13.0, which lists no sections', () => {
 
 it('names the article and the command for the stale deck only', () => {
   const { edit, start } = openClone()
-  edit(getArticle('fr'), editFirstHeading)
+  edit(getArticlePath('fr'), editFirstHeading)
 
   expect(start('slides.md')).toBe('')
   expect(start('slides.fr.md')).toBe(
-    `warning: slides.fr.md: these slides are stale, because ${getArticle('fr')} has changed. To update them, run "npm run deck"\n`,
+    `warning: slides.fr.md: these slides are stale, because ${getArticlePath('fr')} has changed. To update them, run "npm run deck"\n`,
   )
 
   edit('slides.fr.md', text => `${text}\n# Mine\n`)
@@ -70,14 +69,14 @@ it('names the article and the command for the stale deck only', () => {
 it('warns once when the article is saved while Slidev runs', () => {
   expect(
     openClone()
-      .start('slides.md', getArticle('en'))
+      .start('slides.md', getArticlePath('en'))
       .match(/are stale/g),
   ).toHaveLength(1)
 })
 
 it("says nothing under Podium's own commands", () => {
   const { edit, start } = openClone()
-  edit(getArticle('en'), editFirstHeading)
+  edit(getArticlePath('en'), editFirstHeading)
   edit('start.js', text => `process.env.PODIUM_WORKING_DIRECTORY = process.cwd()\n${text}`)
 
   expect(start('slides.md')).toBe('')

@@ -9,6 +9,9 @@ import { createClone, readText, runNode } from './create-clone.ts'
 const ARTICLE = 'talk/article/short.md'
 const TEXT = '# Short\n\n## Watch {#watch}\n\nA watch stays open.\n\n## Words {#words}\n\nThere are four words.\n'
 
+/** Every test starts with the same deck, so only the first one compiles it. */
+let initialDeck: string | undefined
+
 /** A clone whose talk has two sections, and an article that has changed since `slides.md` was written. */
 function createShortTalk() {
   const clone = createClone()
@@ -22,8 +25,12 @@ function createShortTalk() {
 
   write(ARTICLE, TEXT)
   configure({ watch: { component: 'EtcdWatch' } })
-  expect(run('deck')).toMatchObject({ status: 0 })
+  if (initialDeck === undefined) {
+    expect(run('deck')).toMatchObject({ status: 0 })
+    initialDeck = readText(clone, 'slides.md')
+  }
 
+  write('slides.md', initialDeck)
   write(ARTICLE, TEXT.replace('four', 'five'))
   return { clone, write, run, configure }
 }

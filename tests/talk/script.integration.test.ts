@@ -33,8 +33,8 @@ function sumMinutes(deck: Deck): number {
   return listScriptedSlides(deck).reduce((minutes, slide) => minutes + getSlideMinutes(slide), 0)
 }
 
-function readNote(text: string, alias: string): string {
-  return parseSync(text, ENTRY).slides.find(({ frontmatter }) => frontmatter.routeAlias === alias)!.note!
+function readNotesByAlias({ text }: Deck): Map<string, string | undefined> {
+  return new Map(parseSync(text, ENTRY).slides.map(({ frontmatter, note }) => [frontmatter.routeAlias, note]))
 }
 
 describe.each(talk.decks)('the talk’s script ($language)', config => {
@@ -52,8 +52,10 @@ describe.each(talk.decks)('the talk’s script ($language)', config => {
   })
 
   it('has a part for the opening and for each click', () => {
+    const notes = readNotesByAlias(deck)
+
     for (const { id, alias, illustrationClicks = 0 } of listScriptedSlides(deck)) {
-      const [script = ''] = readNote(deck.text, alias).split(PASSAGE_RULE)
+      const [script = ''] = notes.get(alias)!.split(PASSAGE_RULE)
       const parts = splitAtClicks(script).map(({ start, end }) => script.slice(start, end).trim())
 
       expect.soft(parts.filter(Boolean), id).toHaveLength(illustrationClicks + 1)

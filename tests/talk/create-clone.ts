@@ -41,7 +41,8 @@ export function createClone(): string {
   const clone = createTestFolder(CLONE_PATH)
   const { files } = JSON.parse(readText(resolveProjectPath('package.json'))) as { files: string[] }
   const sources = files.map(pattern => pattern.split('/')[0]!).filter(path => path !== 'dist' && path !== 'packages')
-  for (const path of new Set([...sources, ...listPackageSources(), 'package.json', 'scripts']))
+  // With the same lockfile, the clone finds the repository's cached cues instead of simulating every scene.
+  for (const path of new Set([...sources, ...listPackageSources(), 'package.json', 'package-lock.json', 'scripts']))
     fs.cpSync(resolveProjectPath(path), join(clone, path), { recursive: true })
   linkDependencies(clone)
   return clone

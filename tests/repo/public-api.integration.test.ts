@@ -1,14 +1,21 @@
 import type * as PublicApi from '../../bin/index.js'
-import { execFileSync } from 'node:child_process'
+import { execFileSync, spawnSync } from 'node:child_process'
 import { mkdirSync, readFileSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'
-import ts from 'typescript'
 import { expect, expectTypeOf, it } from 'vitest'
 import { projectRoot, resolveProjectPath } from '#base/paths'
 import { ArticleError, compile, SELECTABLE_LAYOUTS } from '#compiler'
 import * as sceneApi from '#scene'
 import { createProject } from '../../packages/cli/test/run-podium.ts'
+
+/** Runs the TypeScript compiler without a tsconfig.json, and expects it to report nothing. */
+function expectToCompile(project: string, args: string): void {
+  const tsc = resolveProjectPath('node_modules/@typescript/native/bin/tsc')
+  const options = { cwd: project, encoding: 'utf8' } as const
+  const { status, stdout, stderr } = spawnSync(process.execPath, [tsc, '--ignoreConfig', ...args.split(' ')], options)
+  expect({ status, output: stdout + stderr }).toEqual({ status: 0, output: '' })
+}
 
 it('exports compile and defineDecks to plain Node', () => {
   const program = `
@@ -36,9 +43,7 @@ it("has types for the guide's scene that need no other file", () => {
   const project = createProject({ 'scene.mts': /^```ts\n([\s\S]*?)^```/m.exec(guide)![1]! })
   mkdirSync(join(project, 'node_modules'))
   symlinkSync(projectRoot, join(project, 'node_modules/podium-slides'), 'junction')
-  const options = { strict: true, module: ts.ModuleKind.NodeNext, lib: ['lib.es2022.d.ts'], types: [] }
-  const problems = ts.getPreEmitDiagnostics(ts.createProgram([join(project, 'scene.mts')], options))
-  expect(problems.map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, ' '))).toEqual([])
+  expectToCompile(project, '--noEmit --strict --module nodenext --lib es2022 scene.mts')
 })
 
 // The type checker enforces these.
@@ -47,10 +52,15 @@ expectTypeOf(ArticleError).toExtend<typeof PublicApi.ArticleError>()
 
 it('ships current deck config types (update them with `npx vitest run public-api --update`)', async () => {
   const source = readFileSync(resolveProjectPath('packages/compiler/src/model/deck-config.ts'), 'utf8')
+  const project = createProject({ 'config.ts': source })
+  expectToCompile(
+    project,
+    '--declaration --emitDeclarationOnly --isolatedDeclarations --noCheck --newLine lf config.ts',
+  )
+
   // Users' compilers can't follow imports of .ts files, so the imported types are inlined.
-  const declarations = ts
-    .transpileDeclaration(source, { compilerOptions: { newLine: ts.NewLineKind.LineFeed } })
-    .outputText.replace(/^import type \{ Exercise \}.*/m, 'type Exercise = any;')
+  const declarations = readFileSync(join(project, 'config.d.ts'), 'utf8')
+    .replace(/^import type \{ Exercise \}.*/m, 'type Exercise = any;')
     .replace(/^import type \{ SelectableLayout \}.*\n/m, '')
     .replace('SelectableLayout', SELECTABLE_LAYOUTS.map(name => `'${name}'`).join(' | '))
   expect(declarations).not.toMatch(/^import /m)

@@ -40,11 +40,11 @@ const ExerciseOnSlide = defineAsyncComponent(loadExerciseOnSlide)
 const isVisible = computed(() => isActive.value && ['slide', 'presenter'].includes($renderContext.value))
 const canStart = computed(() => !isPrintMode.value && isVisible.value)
 const running = useSlideExercise(props.id, props.task, canStart, spoken)
-const { task, find, left, activeSession, isStarting, take, leave, show, showShell } = running
+const { task: exercise, find, left, activeSession, isStarting, take, leave, show, showShell } = running
 
 /** A hand-written slide may give only the ID. */
 const hasOnlyId = !props.title && !props.story && !props.goal && !props.task
-const content = computed(() => (hasOnlyId ? task.value : props))
+const content = computed(() => (hasOnlyId ? exercise.value : props))
 const isUnknown = ref(false)
 onMounted(async () => (isUnknown.value = hasOnlyId && !(await find())))
 
@@ -73,9 +73,9 @@ const slide = computed(() => here.value?.closest('.slidev-layout'))
       <QrCode :address="exerciseUrl" />
       {{ t('try') }}
     </a>
-    <Teleport v-if="activeSession && task" :to="slide" :disabled="!slide">
+    <Teleport v-if="activeSession && exercise" :to="slide" :disabled="!slide">
       <ExerciseOnSlide
-        :task="task"
+        :task="exercise"
         :language="spoken"
         :shown="activeSession.shown"
         :shell="activeSession.shell"

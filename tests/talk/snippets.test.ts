@@ -63,7 +63,7 @@ function toNodePortService(service: Manifest): Manifest {
   }>('apiserver/sessions/08-services-nodes.jsonl').find(
     ({ method, status, response }) => method === 'POST' && status === 201 && response?.spec?.type === 'NodePort',
   )
-  const { type, ports } = created?.response?.spec as { type: string; ports: object[] }
+  const { type, ports } = created!.response!.spec as { type: string; ports: object[] }
   return { ...service, spec: { ...(service as unknown as { spec: object }).spec, type, ports } } as Manifest
 }
 

@@ -48,7 +48,7 @@ export function getAsset(name: string): File | undefined {
 /** Returns the URL of a deck asset, or an empty string if it is missing. */
 export function resolveAssetUrl(src: string): string {
   const asset = getAsset(src)
-  if (!asset) return /^data:image\//.test(src) ? stripDataUrl(src) : ''
+  if (!asset) return src.startsWith('data:image/') ? stripDataUrl(src) : ''
   if (!objectUrls.has(asset)) {
     // The file name is in the fragment because style sheets recognize SVG images by their URL.
     objectUrls.set(asset, `${URL.createObjectURL(asset)}#${encodeURIComponent(asset.name)}`)

@@ -23,7 +23,7 @@ async function serve() {
     customLogger,
   })
   await server.listen()
-  process.once('message', () => server.close().finally(() => process.exit(0)))
+  process.once('message', () => void server.close().finally(() => process.exit(0)))
   const { config, slides } = options.data
   process.send({
     type: 'ready',

@@ -2,7 +2,6 @@
 // `packages/scenes/src/frames/public.d.ts` has its types.
 import { load } from './load.js'
 
-// eslint-disable-next-line antfu/no-top-level-await -- the exports must be ready on import
 const api = await load('packages/scenes/src/frames/scene-api.ts')
 
 export const { defineScene, getShortName, listObjects, observeCluster, sendRequest, startExampleCluster, withVerb } =

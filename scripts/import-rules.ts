@@ -1,6 +1,5 @@
-import type { Rule } from 'eslint'
-import { dirname, relative, resolve, sep } from 'node:path'
-import { projectRoot } from '#base/paths'
+import type { LintRule } from './lint-rule.ts'
+import { posix, relative, sep } from 'node:path'
 
 /** `#extension` and what it is built on. An article works without them. */
 export const EXTENSION_PACKAGES: readonly string[] = ['kubernetes', 'components', 'live', 'scenes']
@@ -25,7 +24,7 @@ const STANDALONE_PACKAGES = ['compiler', 'unfold', 'cluster']
 const EXTENSION_USERS = ['kubernetes', 'cli', 'client']
 
 /** The compiler's stages, in order. Each imports only from those before it. The rest of its `src/` runs them. */
-export const COMPILER_STAGES: readonly string[] = ['model', 'text', 'parse', 'transform', 'layout', 'output']
+const COMPILER_STAGES: readonly string[] = ['model', 'text', 'parse', 'transform', 'layout', 'output']
 
 /** Aliases that aren't named after their package. */
 const PACKAGE_BY_ALIAS = new Map([
@@ -64,10 +63,6 @@ interface ResolvedImport {
   isEntryPoint: boolean
 }
 
-function toProjectPath(path: string): string {
-  return relative(projectRoot, path).replaceAll(sep, '/')
-}
-
 function getPackage(path: string): string | undefined {
   return /^packages\/([^/]+)/.exec(path)?.[1]
 }
@@ -81,7 +76,7 @@ function getStageIndex(file: string): number {
 /** Returns undefined for an npm package. */
 function resolveImport(specifier: string, importer: string): ResolvedImport | undefined {
   if (specifier.startsWith('.'))
-    return { specifier, path: toProjectPath(resolve(dirname(importer), specifier)), isEntryPoint: false }
+    return { specifier, path: posix.join(posix.dirname(importer), specifier), isEntryPoint: false }
 
   const aliased = PACKAGE_BY_ALIAS.get(specifier)
   if (aliased) return { specifier, path: `packages/${aliased}/`, isEntryPoint: true }
@@ -127,16 +122,19 @@ function findViolation(file: string, imported: ResolvedImport): Violation {
   return own ? checkPackageImport(file, own, imported) : checkTopLevelImport(file, imported)
 }
 
-/** ESLint rule: a package imports only the entry points of those below it, and the talk only its own two. */
-export const importsRule: Rule.RuleModule = {
+/** A package imports only the entry points of those below it, and the talk only its own two. */
+export const importsRule: LintRule = {
   meta: { messages: MESSAGES },
   create(context) {
-    function check(node: Rule.Node): void {
-      const specifier = 'source' in node && node.source?.type === 'Literal' ? String(node.source.value) : ''
-      const imported = resolveImport(specifier, context.filename)
-      const messageId = imported && findViolation(toProjectPath(context.filename), imported)
-      if (messageId) context.report({ node, messageId, data: { path: imported.path } })
+    const file = relative(context.settings.projectRoot as string, context.filename).replaceAll(sep, '/')
+
+    return {
+      'ImportDeclaration, ImportExpression, ExportAllDeclaration, ExportNamedDeclaration': node => {
+        const specifier = 'source' in node && node.source?.type === 'Literal' ? String(node.source.value) : ''
+        const imported = resolveImport(specifier, file)
+        const messageId = imported && findViolation(file, imported)
+        if (messageId) context.report({ node, messageId, data: { path: imported.path } })
+      },
     }
-    return { 'ImportDeclaration, ImportExpression, ExportAllDeclaration, ExportNamedDeclaration': check }
   },
 }

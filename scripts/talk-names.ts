@@ -1,4 +1,4 @@
-import type { Rule } from 'eslint'
+import type { LintRule } from './lint-rule.ts'
 import { globSync, readFileSync } from 'node:fs'
 import { basename } from 'node:path'
 import { projectRoot, resolveProjectPath } from '#base/paths'
@@ -50,16 +50,17 @@ export const RE_TALK_NAME = new RegExp(
   'g',
 )
 
-/** ESLint rule: the toolkit doesn't name the talk's snippets, components, scenes, diagrams or their nodes. */
-export const talkNamesRule: Rule.RuleModule = {
-  meta: {
-    messages: { name: '{{name}} belongs to the talk. Declare it through #extension: see packages/cli/README.md.' },
-  },
+export function formatTalkNameError(name: string): string {
+  return `${name} belongs to the talk. Declare it through #extension: see packages/cli/README.md.`
+}
+
+/** The toolkit doesn't name the talk's snippets, components, scenes, diagrams or their nodes. */
+export const talkNamesRule: LintRule = {
   create: context => ({
     Program() {
       const { sourceCode } = context
       for (const { 0: name, index } of sourceCode.text.matchAll(RE_TALK_NAME))
-        context.report({ loc: sourceCode.getLocFromIndex(index), messageId: 'name', data: { name } })
+        context.report({ loc: sourceCode.getLocFromIndex(index), message: formatTalkNameError(name) })
     },
   }),
 }

@@ -20,7 +20,7 @@ async function serveSite(
   return { folder, url: server.url }
 }
 
-/* eslint-disable no-empty-pattern -- Vitest reads a fixture's dependencies from this pattern. */
+/* oxlint-disable no-empty-pattern -- Vitest reads a fixture's dependencies from this pattern. */
 /** Each worker starts the browser and a site's server once, when a test or a hook first asks for it. */
 export const test = base
   .extend('workerBrowser', { scope: 'worker' }, async ({}, { onCleanup }) => {
@@ -40,7 +40,7 @@ export const test = base
   )
   .extend('smallSite', { scope: 'worker' }, async ({}, { onCleanup }) => serveSite(await getSmallSite(), onCleanup))
   .extend('sceneSite', { scope: 'worker' }, async ({}, { onCleanup }) => serveSite(await getSceneSite(), onCleanup))
-/* eslint-enable no-empty-pattern */
+/* oxlint-enable no-empty-pattern */
 
 interface SiteFixture {
   folder: () => string

@@ -101,7 +101,7 @@ describe('the npm package', () => {
       expect(files).toContain(file)
     expect(
       [...files].filter(file =>
-        /^(?:tests|bench|docs\/images|scripts)\/|\.(?:test|bench)\.ts$|vitest|eslint/.test(file),
+        /^(?:tests|bench|docs\/images|scripts)\/|\.(?:test|bench)\.ts$|vitest|oxlint/.test(file),
       ),
     ).toEqual([])
     expect(packed.size / 1000).toBeLessThan(BUDGETS.package)

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { projectRoot, resolveProjectPath } from '#base/paths'
 import { RE_TALK_NAME, TOOLKIT_SOURCES } from '../../scripts/talk-names.ts'
 
-it('finds none of the talk’s names in the toolkit’s style sheets, which ESLint doesn’t read', () => {
+it('finds none of the talk’s names in the toolkit’s style sheets, which oxlint doesn’t read', () => {
   const sheets = globSync(`${TOOLKIT_SOURCES}.css`, { cwd: projectRoot })
   const found = sheets.flatMap(file => {
     const names = readFileSync(resolveProjectPath(file), 'utf8').match(RE_TALK_NAME) ?? []

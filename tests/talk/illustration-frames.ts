@@ -9,7 +9,6 @@ type Props = Record<string, unknown>
 const names = listIllustrationFiles().map(getIllustrationName)
 
 export const DEFINITIONS = new Map(
-  // eslint-disable-next-line antfu/no-top-level-await -- tests list their cases from it
   await Promise.all(names.map(async name => [name, (await loadDefinition(name))!] as const)),
 )
 

@@ -16,7 +16,6 @@ const decks = talk.decks.map(({ article, output, language }) => ({
 
 const keys: Record<string, string> = {}
 for (const deck of decks) {
-  // eslint-disable-next-line antfu/no-top-level-await -- this file is a script
   const inputs = await readDeckInputs(deck, { decks, address: undefined, notes: false, hasPlayground: true })
   if (!inputs) continue
 

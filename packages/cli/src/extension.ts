@@ -122,7 +122,7 @@ export interface RelayedState<Message = unknown> {
   event: string
   schema: ZodType<Message>
   /** Returns false for an outdated message. */
-  // eslint-disable-next-line ts/method-signature-style -- a method lets the server use any message type
+  // oxlint-disable-next-line typescript/method-signature-style -- a method lets the server use any message type
   apply(message: Message): boolean
   listMessages: () => Message[]
 }

@@ -63,7 +63,7 @@ function decodeFile(file: InputFile): string {
 }
 
 function confirmDiscard(other: string): boolean {
-  // eslint-disable-next-line no-alert -- it blocks typing, so the answer covers every edit
+  // oxlint-disable-next-line no-alert -- it blocks typing, so the answer covers every edit
   return !isChanged.value || window.confirm(translate('confirm-discard', { name: article.name, other }))
 }
 

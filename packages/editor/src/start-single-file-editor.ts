@@ -13,7 +13,6 @@ export interface EmbeddedScripts {
 }
 
 declare global {
-  // eslint-disable-next-line vars-on-top -- only `var` declares a property of `globalThis`
   var podiumPacked: EmbeddedScripts | undefined
 }
 

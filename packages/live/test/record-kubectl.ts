@@ -2,7 +2,6 @@
  * Records the output of a real kubectl: `KUBECTL=/path/to/kubectl node packages/live/test/record-kubectl.ts`
  * The built-in kubectl is compared with this recording. Run it again after changing the session.
  */
-/* eslint-disable antfu/no-top-level-await */
 import { writeFileSync } from 'node:fs'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'

@@ -49,7 +49,7 @@ const RE_SPINNER_FRAME = /[\u2800-\u28FF\u25D0-\u25D3\u25F0-\u25F7\u2580-\u259F]
  * Ollama wraps a line by erasing its last word and printing it again. That can't be undone, because it repeats a very
  * long word without erasing it. Other programs erase after a colour code, or to clear a status line.
  */
-// eslint-disable-next-line no-control-regex
+// oxlint-disable-next-line no-control-regex
 const RE_WORD_WRAP = /(?<!^|\x1B\[[\d;]*[mG])\x1B\[K\n/m
 
 function createEnvironment(folder: string): NodeJS.ProcessEnv {

@@ -11,6 +11,7 @@ const createPage = () => new EventEmitter() as unknown as Page & EventEmitter
 it('times out only after the page becomes idle', async () => {
   const page = createPage()
   const waited = withIdleTimeout(page, () => new Promise(() => {}), 1000)
+  // oxlint-disable-next-line vitest/valid-expect -- awaited once the clock has advanced
   const assertion = expect(waited).rejects.toThrow(/^the browser made no progress for 1 seconds.*$/)
   for (let beat = 0; beat < 5; beat++) {
     await vi.advanceTimersByTimeAsync(900)

@@ -141,7 +141,7 @@ const classes = computed(() => ({
 
 <template>
   <SvgDrawing v-if="drawing?.attributes['data-clicks']" :drawing :alt :captions="captions?.split('\n')" />
-  <!-- eslint-disable-next-line vue/no-v-html, vue/no-v-text-v-html-on-component -- a drawing of our own -->
+  <!-- safe-html: a drawing of our own -->
   <svg v-else-if="drawing" ref="root" v-bind="attributes" :class="classes" v-html="content" />
   <p v-else role="alert" data-slide-error>No drawing named {{ name }}: run <code>npm run diagrams</code></p>
   <Teleport v-if="caption" to="body" :disabled="!isBelow">

@@ -99,7 +99,7 @@ onBeforeUnmount(() => {
 </script>
 
 <template>
-  <!-- eslint-disable-next-line vue/no-v-html, vue/no-v-text-v-html-on-component -- rebuilt from an allowlist -->
+  <!-- safe-html: rebuilt from an allowlist -->
   <svg ref="root" v-bind="svgAttributes" role="group" :aria-label="alt" v-html="markup" />
   <p v-if="captions" class="diagram-caption step-caption" aria-live="polite">{{ shown.caption }}</p>
   <Teleport v-for="(page, index) of extraPages" :key="page.id" :to="page.querySelector(slide)">

@@ -5,7 +5,6 @@ export const DROPPED_REQUEST_KEY = 'podium:dropped'
 
 /** Defined by the inline script below, for modules that load later. */
 declare global {
-  // eslint-disable-next-line vars-on-top -- only `var` declares what `globalThis` has
   var podiumDropped: (() => void) | undefined
 }
 

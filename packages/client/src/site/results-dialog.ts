@@ -46,7 +46,7 @@ export function showResultsDialog(parent: ParentNode, contents: TableOfContents)
   onClick('.copy', () => void copy())
   onClick('.close', () => dialog.close())
   onClick('.reset', () => {
-    // eslint-disable-next-line no-alert -- The browser's own prompt is accessible, and needs no code.
+    // oxlint-disable-next-line no-alert -- The browser's own prompt is accessible, and needs no code.
     if (!confirm(t('results.confirm-reset'))) return
     resetProgress()
     name.value = ''

@@ -99,7 +99,7 @@ onUnmounted(() => {
           </button>
         </p>
         <!-- This HTML comes from the compiler, which escapes the article's own tags. -->
-        <!-- eslint-disable-next-line vue/no-v-html -->
+        <!-- safe-html: rendered from passages that the compiler escaped -->
         <div v-else :lang="frontmatter.articleLang" :dir="frontmatter.articleLang && 'auto'" v-html="text ?? ''" />
         <p v-if="readingViewUrl">
           <a :href="`${readingViewUrl}#${anchor}`">{{ t('read-from-here') }}</a>

@@ -22,7 +22,7 @@ import { buildApiPath, resolveTargets } from './resolve-resources.ts'
 export const describeFlags = 'selector/l= all-namespaces/A show-events'
 
 interface Describer {
-  // eslint-disable-next-line ts/method-signature-style -- a method lets each describer take the type of its own kind
+  // oxlint-disable-next-line typescript/method-signature-style -- a method lets each describer take the type of its own kind
   describe(object: KubernetesObject, context: CommandContext): DescribeWriter | Promise<DescribeWriter>
 }
 

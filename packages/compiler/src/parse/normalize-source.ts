@@ -1,4 +1,4 @@
-// eslint-disable-next-line no-control-regex
+// oxlint-disable-next-line no-control-regex
 const RE_ANSI_ESCAPE = /\u001B\[[\d;]*[a-z]/gi
 
 /** Removes byte order marks, carriage returns, ANSI colours and NUL characters, and normalizes to NFC. */

@@ -1,4 +1,4 @@
-// eslint-disable-next-line no-control-regex
+// oxlint-disable-next-line no-control-regex
 export const RE_CONTROL: RegExp = /[\u0000-\u0008\u000E-\u001F\u007F]/g
 
 /** Replaces every character that is special in HTML, Markdown or Vue with a character reference. */

@@ -209,7 +209,7 @@ export function getVisibleText(node: Hast): string {
 /** Removes whitespace and control characters, and undoes typographic replacements. */
 export function normalizeText(text: string): string {
   return text
-    // eslint-disable-next-line no-control-regex
+    // oxlint-disable-next-line no-control-regex
     .replace(/[\s\u0000-\u001F\u007F]+/g, '')
     .replace(/–/g, '--')
     .replace(/—/g, '---')

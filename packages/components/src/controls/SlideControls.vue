@@ -182,7 +182,7 @@ onUnmounted(() => removeEventListener('keydown', closeOnEscape, { capture: true 
         </button>
       </div>
       <template v-if="isOpen">
-        <!-- eslint-disable-next-line vue/no-v-html -- renderControlPanel escapes its text -->
+        <!-- safe-html: renderControlPanel escapes its text -->
         <div ref="panel-element" class="panel" v-html="panelHtml" />
         <div class="control-actions steps">
           <button type="button" :aria-label="t('previous')" :aria-disabled="step === 0" @click="go(step - 1)">‹</button>

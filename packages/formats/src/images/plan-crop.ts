@@ -31,7 +31,7 @@ const FIX = 'Crop the file itself, and remove the crop here'
 const RE_LATEX_CROP = /#xywh=(trim|viewport):(-?[\d.]+),(-?[\d.]+),(-?[\d.]+),(-?[\d.]+)$/
 export const UNKNOWN_CROP = '#xywh=unknown'
 /** A frame's control block, before its image. */
-// eslint-disable-next-line no-control-regex -- the block has four bytes
+// oxlint-disable-next-line no-control-regex -- the block has four bytes
 const RE_GIF_FRAME = /!\xF9\x04.{4}\0[,!]/gs
 /** The canvas draws neither HTML nor nested images, and either may cover something. */
 const RE_UNDRAWABLE_SVG = /<(?:\w+:)?(?:foreignObject|image|feImage|animate\w*|set)[\s>/]|@keyframes/

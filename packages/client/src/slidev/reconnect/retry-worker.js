@@ -1,4 +1,3 @@
-/* global clients, registration, skipWaiting */
 /*
  * Service worker that retries failed requests. When the network changes, browsers abort all pending requests, even to
  * localhost, and never retry a failed module.

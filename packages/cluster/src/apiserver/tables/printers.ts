@@ -46,7 +46,7 @@ import { formatEndpoints, getEndpointSliceCells, getServiceCells } from './servi
 /** `cells` returns one value per column. `now` is Unix time in ms. */
 export interface TablePrinter {
   columns: string[]
-  // eslint-disable-next-line ts/method-signature-style -- a method lets each printer take the type of its own kind
+  // oxlint-disable-next-line typescript/method-signature-style -- a method lets each printer take the type of its own kind
   cells(object: Unstructured, now: number): unknown[]
 }
 

@@ -110,7 +110,7 @@ function resolveUrl(url: string, resolveAnchor: (anchor: string) => string | und
 }
 
 function stripControlCharacters(url: string): string {
-  // eslint-disable-next-line no-control-regex
+  // oxlint-disable-next-line no-control-regex
   return url.replace(/[\u0000-\u0020\u007F]+/g, ' ').trim()
 }
 

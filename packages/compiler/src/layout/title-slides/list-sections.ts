@@ -4,7 +4,7 @@ import { toPlainText } from '../../model/nodes.ts'
 import { getRole } from '../layouts/registry.ts'
 
 /** Sibling sections, as frontmatter. */
-// eslint-disable-next-line ts/consistent-type-definitions -- an interface isn't assignable to Json
+// oxlint-disable-next-line typescript/consistent-type-definitions -- an interface isn't assignable to Json
 export type SectionList = {
   items: { number: number; title: string; alias: string }[]
   /** False if the titles have numbers of their own. */

@@ -190,7 +190,7 @@ function createRubyHandler(target: TextTarget): Handle {
 
 /** What Slidev or Markdown would interpret between backticks. */
 const RE_UNSAFE_CODE =
-  // eslint-disable-next-line no-control-regex
+  // oxlint-disable-next-line no-control-regex
   /<!--|-->|\[click|[`|\u0000-\u001F]|^\s|\s$|<Tweet|<BlueSky|^$|\]\(|\{monaco|url\(|\$.*\$/i
 
 function createInlineCodeHandler(target: TextTarget): Handle {
@@ -280,7 +280,7 @@ const RE_TRIGGER = /<Tweet\b|<BlueSky\b|^```mermaid|\{monaco/m
 
 function createCodeHandler(target: TextTarget): Handle {
   return (node: Code) => {
-    // eslint-disable-next-line no-control-regex
+    // oxlint-disable-next-line no-control-regex
     const value = getSignedText(node).replace(/[\u0000-\u0008\v\f\u000E-\u001F\u007F]/g, '')
     if (node.data?.drawn)
       return `<details><summary>Mermaid</summary><pre><code>${escapeSyntax(value)}</code></pre></details>`

@@ -6,7 +6,7 @@
 export function explainTomlError(line: string, problem: string): string {
   const [, key, after = ''] = /^\s*([\w-]+)\s*=(.*)$/.exec(line) ?? []
   const value = after.trim()
-  // eslint-disable-next-line no-control-regex
+  // oxlint-disable-next-line no-control-regex
   const isOwnControl = /[\u0000-\u0008\u000B-\u001F\u007F]/.test(line)
   if (problem.startsWith('unfinished string') || (problem.startsWith('control characters') && !isOwnControl))
     return 'add the missing closing quote on this line'

@@ -68,7 +68,7 @@ export function cleanText(text: string): string {
     (all, code?: string, name = '') =>
       code ? String.fromCodePoint(Math.min(Number(code), 0x10ffff)) : (ENTITIES.get(name) ?? all),
   )
-  // eslint-disable-next-line no-control-regex -- control characters become spaces
+  // oxlint-disable-next-line no-control-regex -- control characters become spaces
   const spacing = /[ \u0000-\u001F\u007F]+/g
   return plain.toWellFormed().replace(spacing, ' ').trim()
 }

@@ -35,7 +35,7 @@ describe('formulas', () => {
     'In a shell, $$ is the PID, so log_file=/tmp/a.$$ is unique.',
     'Write /tmp/a.$$.log or /tmp/b.$$.log.',
     'Tea is $$.\n\n```sh\necho $$\n```',
-    // eslint-disable-next-line no-template-curly-in-string -- shell variables
+    // oxlint-disable-next-line no-template-curly-in-string -- shell variables
     'Use ${dir}/${name}, ${a}${b} or $(pwd):$(date).',
     'Quote "$@" or "$*".',
     'Pay $5 or type `5$`.',

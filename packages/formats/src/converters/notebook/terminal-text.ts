@@ -1,6 +1,6 @@
 /** Reduces what a program wrote to a terminal to the text that stayed visible. */
 
-/* eslint-disable no-control-regex */
+/* oxlint-disable no-control-regex */
 /** The forms of ECMA-48. */
 const ESCAPE_SEQUENCES = [
   // Colours and cursor movements.
@@ -12,7 +12,7 @@ const ESCAPE_SEQUENCES = [
 ]
 const RE_ESCAPE_SEQUENCE = new RegExp(ESCAPE_SEQUENCES.map(({ source }) => source).join('|'), 'g')
 const RE_ERASE_LINE = /\x1B\[[02]?K/
-/* eslint-enable no-control-regex */
+/* oxlint-enable no-control-regex */
 
 function applyBackspaces(text: string): string {
   const characters: string[] = []

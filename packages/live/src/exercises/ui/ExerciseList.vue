@@ -25,7 +25,7 @@ const next = computed(() => {
 })
 
 function confirmReset() {
-  // eslint-disable-next-line no-alert
+  // oxlint-disable-next-line no-alert
   if (confirm(props.t('confirm-reset'))) resetProgress()
 }
 </script>

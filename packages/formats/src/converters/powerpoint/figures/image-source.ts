@@ -25,7 +25,7 @@ interface ImageSource {
 }
 
 /** PNG, JPEG, GIF, BMP, TIFF, EMF and WMF. LibreOffice goes by content, and would load what an SVG image links to. */
-// eslint-disable-next-line no-control-regex
+// oxlint-disable-next-line no-control-regex
 const RE_SELF_CONTAINED = /^(?:\x89PNG|\xFF\xD8\xFF|GIF8|BM|II\*\0|MM\0\*|\x01\0\0\0|\xD7\xCD\xC6\x9A|[\x01\x02]\0\t\0)/
 const RE_EMF_NAME = /\.emf$/i
 const EMF_SIGNATURE = '\x01\0\0\0'

@@ -50,6 +50,14 @@ const DOM_FILES = '{tests,packages/*/test}/dom/**/*.test.ts'
 /** Set by `npm run test:integration`, which runs the tests that `npm test` skips. */
 const slowFiles = process.env.SLOW_FILES?.split(',') ?? []
 
+/** Skips a project's fast tests. `--tagsFilter` would apply to every project. */
+const onlySlowTestsPlugin: Plugin = {
+  name: 'podium:only-slow-tests',
+  configureVitest({ project: { config } }) {
+    config.tagsFilter = [...(config.tagsFilter ?? []), 'slow']
+  },
+}
+
 /**
  * Each file runs a browser and a server, so at most two run at once. A lower limit needs its own group, which waits for
  * the others. On two cores, all projects share one queue instead.
@@ -100,7 +108,10 @@ export default defineConfig({
     expect: { poll: { timeout: 60_000 } },
     // Whether this notice appears depends on the user, the system and the cache.
     env: { PODIUM_SANDBOX_NOTICE: '0' },
-    tags: [{ name: 'slow', description: 'Skipped by `npm test`, and run by `npm run test:integration`.' }],
+    tags: [
+      { name: 'slow', description: 'Skipped by `npm test`, and run by `npm run test:integration`.' },
+      { name: 'full', description: 'Run only by `npm run test:full`.' },
+    ],
     slowTestThreshold: 5_000,
     server: { deps: { external: getExternalizedSources() } },
     projects: [
@@ -109,7 +120,8 @@ export default defineConfig({
         ['{tests,packages/*/test}/**/*.test.ts'],
         [INTEGRATION_FILES, DOM_FILES, 'tests/{e2e,package,full}/**'],
       ),
-      defineNodeProject('integration', [INTEGRATION_FILES, ...slowFiles]),
+      defineNodeProject('integration', [INTEGRATION_FILES]),
+      { ...defineNodeProject('slow', slowFiles, [INTEGRATION_FILES]), plugins: [onlySlowTestsPlugin] },
       {
         test: {
           name: 'components',

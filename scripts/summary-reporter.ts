@@ -12,26 +12,37 @@ const RUNNING_FILE_COUNT = 2
 
 type Errors = readonly { message?: string }[]
 
-function getSkipReason(test: TestCase): string {
-  if (test.tags.includes('slow') && test.project.globalConfig.tagsFilter?.includes('!slow')) return 'slow'
+/** Returns the command that runs a test, if this suite filters it out by its tags. */
+function findOtherSuite({ tags, project }: TestCase): string | undefined {
+  const filters = project.config.tagsFilter ?? []
+  if (filters.includes('!full') && tags.includes('full')) return 'npm run test:full'
+  if (filters.includes('!slow') && tags.includes('slow')) return 'npm run test:integration'
+  if (filters.includes('slow') && !tags.includes('slow')) return 'npm test'
+  return undefined
+}
 
+function getSkipReason(test: TestCase): string {
   const { note } = test.result() as { note?: string }
   return note ?? RE_REASON.exec(test.fullName)?.[1] ?? 'filtered out, or its setup failed'
 }
 
-/** Lists the skipped tests by reason, so that a green run shows what it didn't check. */
-function printSkippedTests(modules: readonly TestModule[]): void {
-  const byReason = new Map<string, string[]>()
-  for (const module of modules) {
-    for (const test of module.children.allTests('skipped')) {
-      const names = byReason.getOrInsert(getSkipReason(test), [])
-      names.push(`  ${module.relativeModuleId} > ${test.fullName.replace(RE_REASON, '')}`)
-    }
-  }
+/** Prints a line, and appends it to the file that `.ci/run` prints at its end. */
+function report(line: string): void {
+  console.log(line)
+  if (process.env.TEST_REPORT_FILE) appendFileSync(process.env.TEST_REPORT_FILE, `${line}\n`)
+}
 
-  for (const [reason, names] of byReason) {
-    const lines = reason === 'slow' ? [`  ${names.length} tests, which npm run test:integration runs`] : names
-    console.log(`Skipped, ${reason}:\n${lines.join('\n')}\n`)
+/** Lists the skipped tests, so that a green run shows what it didn't check. */
+function reportSkippedTests(modules: readonly TestModule[]): void {
+  const skipped = modules.flatMap(module => [...module.children.allTests('skipped')])
+
+  for (const [suite, tests] of Map.groupBy(skipped, findOtherSuite)) {
+    if (suite) {
+      console.log(`Left to ${suite}: ${tests.length} tests`)
+      continue
+    }
+    for (const test of tests)
+      report(`SKIP ${test.module.relativeModuleId} > ${test.fullName.replace(RE_REASON, '')}: ${getSkipReason(test)}`)
   }
 }
 
@@ -51,13 +62,9 @@ function printSlowFiles(modules: readonly TestModule[], maxSeconds: number): voi
   console.log(`Files over ${maxSeconds} s:\n${lines.join('\n')}\n`)
 }
 
-/** Prints one line for each error, and appends it to the file that `.ci/run` prints at its end. */
 function reportErrors(name: string, errors: Errors = []): void {
-  for (const { message = '' } of errors) {
-    const line = `FAIL ${name}: ${message.replace(/\s+/g, ' ').slice(0, MAX_MESSAGE_LENGTH)}`
-    console.log(line)
-    if (process.env.TEST_FAILURES_FILE) appendFileSync(process.env.TEST_FAILURES_FILE, `${line}\n`)
-  }
+  for (const { message = '' } of errors)
+    report(`FAIL ${name}: ${message.replace(/\s+/g, ' ').slice(0, MAX_MESSAGE_LENGTH)}`)
 }
 
 /**
@@ -125,7 +132,7 @@ export default class SummaryReporter extends DefaultReporter {
   ): void {
     super.onTestRunEnd(modules, unhandledErrors, reason)
     printSlowFiles(modules, this.ctx.config.slowTestThreshold / 1000)
-    printSkippedTests(modules)
+    reportSkippedTests(modules)
     reportErrors('Unhandled error', unhandledErrors)
     if (this.finishedCount > 0) console.log(`Durations: ${this.durationsFile}`)
   }

@@ -15,7 +15,8 @@ import { listPartFiles } from './test-parts.ts'
 interface Suite {
   /** Projects of vitest.config.ts. */
   projects: string[]
-  vitestArgs?: string[]
+  /** Tags of the tests that it leaves to another suite. */
+  skippedTags: string[]
   env?: NodeJS.ProcessEnv
   /** Whether its tests that need a browser skip themselves without one. */
   isBrowserOptional?: boolean
@@ -26,13 +27,19 @@ interface Suite {
 const FAST_PROJECTS = ['unit', 'components']
 
 const SUITES: Record<string, Suite> = {
-  default: { projects: FAST_PROJECTS, vitestArgs: ['--tagsFilter=!slow'], isBrowserOptional: true },
-  unit: { projects: FAST_PROJECTS },
-  integration: { projects: ['integration'], env: { SLOW_FILES: listSlowFiles().join(',') }, usesBundle: true },
-  e2e: { projects: ['e2e'], usesBundle: true },
-  package: { projects: ['package'] },
+  default: { projects: FAST_PROJECTS, skippedTags: ['slow', 'full'], isBrowserOptional: true },
+  unit: { projects: FAST_PROJECTS, skippedTags: ['full'] },
+  integration: {
+    projects: ['integration', 'slow'],
+    skippedTags: ['full'],
+    env: { SLOW_FILES: listSlowFiles().join(',') },
+    usesBundle: true,
+  },
+  e2e: { projects: ['e2e'], skippedTags: ['full'], usesBundle: true },
+  package: { projects: ['package'], skippedTags: ['full'] },
   full: {
     projects: [...FAST_PROJECTS, 'integration', 'e2e', 'package', 'full'],
+    skippedTags: [],
     env: { FC_SEED: String(randomInt(2 ** 31)) },
     usesBundle: true,
   },
@@ -107,6 +114,7 @@ await runAndReport(async () => {
   if (seedHint) console.log(seedHint)
 
   const projects = suite.projects.flatMap(project => ['--project', project])
-  const hasPassed = await runVitest([...projects, ...(suite.vitestArgs ?? []), ...vitestArgs], env)
+  const tagFilters = suite.skippedTags.map(tag => `--tagsFilter=!${tag}`)
+  const hasPassed = await runVitest([...projects, ...tagFilters, ...vitestArgs], env)
   if (!hasPassed) throw new UserError(seedHint ? `some tests failed. ${seedHint}` : 'some tests failed')
 })

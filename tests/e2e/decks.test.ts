@@ -48,7 +48,7 @@ describe.each(decksToTest)('the deck in $language, stepped through in a browser'
     expect(listProblems(step => step.illegibleText)).toEqual([])
   })
 
-  describe.runIf(isFullRun)('with every step (needs npm run test:full)', () => {
+  describe('with every step', { tags: 'full' }, () => {
     if (!isTranslation)
       it('has no axe violations', () => {
         expect(listProblems(step => step.axeViolations)).toEqual([])

@@ -4,13 +4,13 @@ import process from 'node:process'
 import { expect, it, onTestFinished } from 'vitest'
 import { resolveProjectPath } from '#base/paths'
 import { createProject, PODIUM_CLI, runPodium } from '../../packages/cli/test/run-podium.ts'
-import { isFullRun } from '../../packages/compiler/test/sweep.ts'
 import { getPodiumArguments, QUICK_STARTS, RE_BROWSER_COMMAND, readShellLines } from '../repo/read-docs.ts'
 import { launchBrowser } from './browser.ts'
 import { PAGE_LOAD_TIMEOUT, startTalk } from './talk-server.ts'
 
-it.runIf(isFullRun)(
-  'presents, exports, builds and previews the sample article with the commands of the quick starts (needs npm run test:full)',
+it(
+  'presents, exports, builds and previews the sample article with the commands of the quick starts',
+  { tags: 'full', timeout: 900_000 },
   async () => {
     const folder = createProject({
       'talk.md': readFileSync(resolveProjectPath('packages/cli/src/init/template/talk.md'), 'utf8'),
@@ -44,5 +44,4 @@ it.runIf(isFullRun)(
     expect(covers).toEqual([title, title, title])
     expect(['talk.pdf', 'talk-site/index.html'].filter(file => !existsSync(join(folder, file)))).toEqual([])
   },
-  900_000,
 )

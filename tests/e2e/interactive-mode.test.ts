@@ -2,7 +2,6 @@ import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playw
 import type { ExpectStatic, TestContext } from 'vitest'
 import type { ServedSite } from './fixtures.ts'
 import { describe, it } from 'vitest'
-import { isFullRun } from '../../packages/compiler/test/sweep.ts'
 import { test } from './fixtures.ts'
 import { waitForSlide } from './geometry.ts'
 
@@ -224,7 +223,7 @@ describe.concurrent('interactive mode', () => {
     await waitForObjectText(page, 'Deployment/web', /3/)
   })
 
-  it.runIf(isFullRun)('keeps the presenter and audience windows in sync (needs npm run test:full)', async test => {
+  it('keeps the presenter and audience windows in sync', { tags: 'full' }, async test => {
     const { expect } = test
     const context = await createContext(test)
     const [presenter, projector] = [await openScene(context), await openScene(context)]
@@ -257,7 +256,7 @@ describe.concurrent('interactive mode', () => {
     await projector.locator('.live-cluster').waitFor({ state: 'detached' })
   })
 
-  it.runIf(isFullRun)('works by touch on a phone (needs npm run test:full)', async test => {
+  it('works by touch on a phone', { tags: 'full' }, async test => {
     const { expect } = test
     const page = await openScene(await createContext(test, phone))
     await page.getByRole('button', { name: 'Live' }).tap()

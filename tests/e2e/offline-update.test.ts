@@ -9,7 +9,6 @@ import { dirname, extname, join } from 'node:path'
 import { build } from 'rolldown'
 import { afterAll, afterEach, beforeEach, expect, it } from 'vitest'
 import { writeServiceWorker } from '../../packages/cli/src/site/generate-service-worker.ts'
-import { isFullRun } from '../../packages/compiler/test/sweep.ts'
 import { test } from './fixtures.ts'
 
 /** Answers a request in place of the server. */
@@ -328,7 +327,7 @@ it('keeps the copy if the host answers a missing script with its home page', asy
   expect(await readLessonOffline()).toBe('v2 v2 v2')
 })
 
-it.runIf(isFullRun)('keeps the copy if its update exceeds the quota (needs npm run test:full)', async () => {
+it('keeps the copy if its update exceeds the quota', { tags: 'full' }, async () => {
   await publish('v1')
   await downloadLesson()
 

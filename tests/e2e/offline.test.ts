@@ -3,7 +3,6 @@ import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { COMPLETE_MARKER } from '../../packages/client/src/site/offline-copies.ts'
-import { isFullRun } from '../../packages/compiler/test/sweep.ts'
 import { getSmallSite } from './built-site.ts'
 import { runCommands, waitForSolved } from './exercise-page.ts'
 import { test } from './fixtures.ts'
@@ -115,7 +114,7 @@ it('works offline to the end, with the home page and the exercises, but saves no
   )
 })
 
-it.runIf(isFullRun)('keeps a language that was saved earlier (needs npm run test:full)', async () => {
+it('keeps a language that was saved earlier', { tags: 'full' }, async () => {
   await visitThenGoOffline(
     {},
     async (page, url) => {
@@ -201,22 +200,19 @@ it('reopens the interactive cluster offline on a host with clean URLs', async ()
   )
 })
 
-it.runIf(isFullRun)(
-  'runs an exercise offline after a visit to the exercise list only (needs npm run test:full)',
-  async () => {
-    await visitThenGoOffline(
-      {},
-      async (page, url) => {
-        await page.goto(`${url}play/en.html#tasks`)
-        await waitForPlaygroundCache(page, url)
-      },
-      async page => {
-        await page.reload()
-        await page.getByRole('link', { name: 'Start a pod' }).click()
-        await page.locator('.live-cluster[data-ready]').waitFor()
-        await runCommands(page, ['kubectl run hello --image=nginx'])
-        await waitForSolved(page, { title: 'Start a pod' })
-      },
-    )
-  },
-)
+it('runs an exercise offline after a visit to the exercise list only', { tags: 'full' }, async () => {
+  await visitThenGoOffline(
+    {},
+    async (page, url) => {
+      await page.goto(`${url}play/en.html#tasks`)
+      await waitForPlaygroundCache(page, url)
+    },
+    async page => {
+      await page.reload()
+      await page.getByRole('link', { name: 'Start a pod' }).click()
+      await page.locator('.live-cluster[data-ready]').waitFor()
+      await runCommands(page, ['kubectl run hello --image=nginx'])
+      await waitForSolved(page, { title: 'Start a pod' })
+    },
+  )
+})

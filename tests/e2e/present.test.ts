@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { resolveProjectPath } from '#base/paths'
 import { claimViteCacheDir } from '../../packages/cli/src/slidev/vite-cache-dir.ts'
-import { isFullRun, sampleCases } from '../../packages/compiler/test/sweep.ts'
+import { sampleCases } from '../../packages/compiler/test/sweep.ts'
 import { test } from './fixtures.ts'
 import { waitForSlide } from './geometry.ts'
 import { createSampleArticle, presentArticle, SLIDE_TITLES } from './present-article.ts'
@@ -54,34 +54,31 @@ it('keeps all windows at the same position through late joins, reloads and edits
   }
 })
 
-it.runIf(isFullRun)(
-  'shows every slide in a browser that drops the first request for each file (needs npm run test:full)',
-  async () => {
-    const context = await browser.newContext()
-    const requested = new Set<string>()
-    let dropped = 0
-    await context.route(/^http/, route => {
-      const isFirst = route.request().method() === 'GET' && !requested.has(route.request().url())
-      requested.add(route.request().url())
-      dropped += Number(isFirst)
-      return isFirst ? route.abort('failed') : route.continue()
-    })
-    const page = await context.newPage()
-    const url = talk.address('1')
-    // The first request is for the page itself, so the user has to open it again.
-    await expect(page.goto(url)).rejects.toThrow()
-    await page.waitForURL('chrome-error://**')
-    await page.goto(url)
-    for (const title of ['First version', ...SLIDE_TITLES]) {
-      await expect.poll(() => page.locator('#slide-content h1:visible').allTextContents()).toEqual([title])
-      await page.keyboard.press('ArrowDown')
-    }
-    expect(dropped).toBeGreaterThan(100)
-    // The simulator is served as one bundle.
-    expect([...requested].filter(url => /\/cluster\/.*\.ts/.test(url))).toEqual([])
-    await context.close()
-  },
-)
+it('shows every slide in a browser that drops the first request for each file', { tags: 'full' }, async () => {
+  const context = await browser.newContext()
+  const requested = new Set<string>()
+  let dropped = 0
+  await context.route(/^http/, route => {
+    const isFirst = route.request().method() === 'GET' && !requested.has(route.request().url())
+    requested.add(route.request().url())
+    dropped += Number(isFirst)
+    return isFirst ? route.abort('failed') : route.continue()
+  })
+  const page = await context.newPage()
+  const url = talk.address('1')
+  // The first request is for the page itself, so the user has to open it again.
+  await expect(page.goto(url)).rejects.toThrow()
+  await page.waitForURL('chrome-error://**')
+  await page.goto(url)
+  for (const title of ['First version', ...SLIDE_TITLES]) {
+    await expect.poll(() => page.locator('#slide-content h1:visible').allTextContents()).toEqual([title])
+    await page.keyboard.press('ArrowDown')
+  }
+  expect(dropped).toBeGreaterThan(100)
+  // The simulator is served as one bundle.
+  expect([...requested].filter(url => /\/cluster\/.*\.ts/.test(url))).toEqual([])
+  await context.close()
+})
 
 /** Opens the first slide, and holds the requests that match until `release` is called. */
 async function openWhileHolding(context: BrowserContext, url: RegExp): Promise<{ page: Page; release: () => void }> {
@@ -221,24 +218,21 @@ describe('a presenter and an audience', () => {
     await expect.poll(() => getPosition(audience)).toBe('1.0')
   })
 
-  it.runIf(isFullRun)(
-    'shows the presenter’s steps in order in a slow audience window (needs npm run test:full)',
-    async () => {
-      const windows = [presenterPage, audience]
-      await Promise.all(windows.map(page => page.waitForLoadState('networkidle')))
-      const devtools = await audience.context().newCDPSession(audience)
-      await devtools.send('Emulation.setCPUThrottlingRate', { rate: 2 })
+  it('shows the presenter’s steps in order in a slow audience window', { tags: 'full' }, async () => {
+    const windows = [presenterPage, audience]
+    await Promise.all(windows.map(page => page.waitForLoadState('networkidle')))
+    const devtools = await audience.context().newCDPSession(audience)
+    await devtools.send('Emulation.setCPUThrottlingRate', { rate: 2 })
 
-      const { led, followed } = await recordSteps(presenterPage, audience)
+    const { led, followed } = await recordSteps(presenterPage, audience)
 
-      expect(
-        matchVisits(led, followed).filter(({ cause }) => !cause),
-        'visits out of order',
-      ).toEqual([])
-      expect(followed.length).toBeGreaterThan(1)
-      expect(followed.at(-1)?.position).toBe(led.at(-1)?.position)
-    },
-  )
+    expect(
+      matchVisits(led, followed).filter(({ cause }) => !cause),
+      'visits out of order',
+    ).toEqual([])
+    expect(followed.length).toBeGreaterThan(1)
+    expect(followed.at(-1)?.position).toBe(led.at(-1)?.position)
+  })
 })
 
 /** Runs in the page: counts the frames without a slide in sessionStorage, so that the count survives a reload. */

@@ -1,7 +1,6 @@
 import type { Browser, Page } from 'playwright-chromium'
 import type { PresentedArticle } from './present-article.ts'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { isFullRun } from '../../packages/compiler/test/sweep.ts'
 import { getSceneSite } from './built-site.ts'
 import { test } from './fixtures.ts'
 import { waitForSlide } from './geometry.ts'
@@ -134,7 +133,7 @@ describe('a presenter and an audience window in different browsers', () => {
     await scaleTo(3)
   })
 
-  it.runIf(isFullRun)('keeps the cluster running when both windows reload (needs npm run test:full)', async () => {
+  it('keeps the cluster running when both windows reload', { tags: 'full' }, async () => {
     await presenter.keyboard.type('kubectl scale deployment web --replicas=4')
     await presenter.keyboard.press('Enter')
     await expect.poll(() => readCard(audience)).toContain('replicas: 4')

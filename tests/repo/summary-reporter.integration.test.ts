@@ -1,3 +1,4 @@
+// @module-tag full
 import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
 import process from 'node:process'
@@ -12,7 +13,7 @@ function runVitest(folder: string, { slowTestThreshold = 120_000, options = [] a
 
   const { stdout, stderr } = spawnSync(process.execPath, [vitest, ...args, ...options], {
     cwd: folder,
-    env: { ...process.env, NO_COLOR: '1', TEST_FAILURES_FILE: join(folder, 'failures') },
+    env: { ...process.env, NO_COLOR: '1', TEST_REPORT_FILE: join(folder, 'failures') },
     encoding: 'utf8',
   })
   return stdout + stderr
@@ -51,15 +52,36 @@ it('reports a failure while its file is still running', () => {
   expect(runVitest(folder)).toMatch(/FAIL pond\.test\.js > fails: no\n[\s\S]*Tests +1 failed \| 1 passed/)
 })
 
-it('counts the skipped slow tests without naming them', () => {
+it.each([
+  [
+    ['!slow', '!full'],
+    ['npm run test:integration: 2 tests', 'npm run test:full: 3 tests'],
+  ],
+  [
+    ['slow', '!full'],
+    ['npm test: 1 tests', 'npm run test:full: 3 tests'],
+  ],
+])('counts the tests that the tag filters %s leave to other suites', (filters, expected) => {
   const folder = createProject({
-    'vitest.config.mjs': 'export default { test: { tags: [{ name: "slow" }] } }',
-    'pond.test.js': 'it("fast", () => {}); it.each([0, 1])("frog %i", { tags: "slow" }, () => {})',
+    'vitest.config.mjs': 'export default { test: { tags: [{ name: "slow" }, { name: "full" }] } }',
+    'pond.test.js': `
+      it('fast', () => {})
+      it.each([0, 1])('frog %i', { tags: 'slow' }, () => {})
+      it.each([0, 1, 2])('toad %i', { tags: ['slow', 'full'] }, () => {})`,
   })
 
-  const output = runVitest(folder, { options: ['--tagsFilter=!slow'] })
+  const output = runVitest(folder, { options: filters.map(filter => `--tagsFilter=${filter}`) })
 
-  expect(output).toContain('Skipped, slow:\n  2 tests, which npm run test:integration runs\n\n')
+  expect(output.match(/(?<=^Left to ).+/gm)).toEqual(expected)
+  expect(output).not.toContain('SKIP')
+})
+
+it('reports a test that no suite runs, with the reason from its name', () => {
+  const folder = createProject({ 'pond.test.js': 'it("passes", () => {}); it.skip("swims (needs water)", () => {})' })
+
+  runVitest(folder)
+
+  expect(readProject(folder).failures).toBe('SKIP pond.test.js > swims: needs water\n')
 })
 
 it('adds each kind of failure to those of earlier suites', () => {

@@ -1,3 +1,4 @@
+// @module-tag full
 import type { AddressInfo } from 'node:net'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -39,7 +40,7 @@ describe.runIf(process.platform === 'linux')('npm test without a browser (needs 
     expect(status, stderr).toBe(0)
     expect(stderr).toContain('warning: Chromium or Chrome not found')
     expect(stdout).toMatch(/Tests +\d+ passed \| 1 skipped/)
-    expect(stdout).toContain('Skipped, needs Chromium:\n  tests/smoke/export.test.ts > exports')
+    expect(stdout).toMatch(/^SKIP tests\/smoke\/export\.test\.ts > exports.*: needs Chromium$/m)
   })
 
   it('fails in CI', async () => {

@@ -12,7 +12,7 @@ jobs:
   test:
     name: ${{ matrix.name }}
     runs-on: ubuntu-latest
-    timeout-minutes: 45
+    timeout-minutes: 30
     strategy:
       fail-fast: false
       matrix:
@@ -28,11 +28,7 @@ jobs:
         with:
           node-version-file: .node-version
           cache: npm
-      # The recorded output is that of kubectl 1.34.
-      - uses: azure/setup-kubectl@v5
-        with:
-          version: v1.34.3
-      - run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends etcd-server etcd-client pandoc libreoffice-impress
+      - run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends pandoc libreoffice-impress
       - run: .ci/run ${{ matrix.script }}
 
   platforms:

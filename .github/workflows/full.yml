@@ -30,11 +30,9 @@ jobs:
         with:
           node-version-file: .node-version
           cache: npm
-      # The recorded output is that of kubectl 1.34.
-      - uses: azure/setup-kubectl@v5
-        with:
-          version: v1.34.3
-      - run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends etcd-server etcd-client pandoc libreoffice-impress
+      # .ci/run installs kubectl, the control plane and actionlint with it.
+      - uses: mamba-org/setup-micromamba@v3
+      - run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends etcd-server etcd-client pandoc libreoffice-impress webkit2gtk-driver xvfb
       - run: .ci/run test:full:${{ matrix.part }}
         env:
           TEST_RELEASE: ${{ inputs.release && '1' || '' }}

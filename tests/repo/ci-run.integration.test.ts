@@ -1,3 +1,4 @@
+// @module-tag full
 import { spawnSync } from 'node:child_process'
 import { chmodSync, readdirSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
@@ -28,6 +29,7 @@ exit 1
 function runCi(scripts: string[], failingScript = '', npm = MOCK_NPM) {
   const programs = createProject({
     id: '#!/bin/sh\necho 1000\n',
+    kubectl: '#!/bin/sh\necho "Client Version: v1.20.0"\n',
     micromamba: '#!/bin/sh\nexit 1\n',
     node: '#!/bin/sh\necho "node $*"\n',
     npm,
@@ -35,8 +37,9 @@ function runCi(scripts: string[], failingScript = '', npm = MOCK_NPM) {
   for (const name of readdirSync(programs)) chmodSync(join(programs, name), 0o755)
 
   const env = { PATH: programs + delimiter + process.env.PATH, FAILING_SCRIPT: failingScript }
-  const { status, stdout } = spawnSync('bash', [resolveProjectPath('.ci/run'), ...scripts], { env, encoding: 'utf8' })
-  return { status, stdout, ran: stdout.match(/(?<=^ran )[^,]+/gm)?.sort() }
+  const args = [resolveProjectPath('.ci/run'), ...scripts]
+  const { status, stdout, stderr } = spawnSync('bash', args, { env, encoding: 'utf8' })
+  return { status, stdout, stderr, ran: stdout.match(/(?<=^ran )[^,]+/gm)?.sort() }
 }
 
 describe.runIf(process.platform !== 'win32')('.ci/run (needs Bash)', () => {
@@ -70,6 +73,16 @@ describe.runIf(process.platform !== 'win32')('.ci/run (needs Bash)', () => {
 
   it("doesn't take an option for a script that passes", () => {
     expect(runCi(['--help'])).toMatchObject({ status: 1, ran: undefined })
+  })
+
+  it('installs kubectl only for the full suite', () => {
+    expect(runCi([]).stderr).toBe('')
+    expect(runCi(['test:full:scenes']).stderr).toContain('Could not install kubernetes-client=1.34')
+  })
+
+  it('ends with the skipped and the failed tests', () => {
+    const npm = `#!/bin/sh\n[ "$1" = ci ] || printf 'FAIL frogs\\nSKIP toads\\n' >> "$TEST_REPORT_FILE"\n`
+    expect(runCi(['test'], '', npm).stdout).toMatch(/^SKIP toads\nFAIL frogs\ninstalled in \d+ s\ntest passed in /)
   })
 
   it('runs one part of the full suite', () => {

@@ -81,7 +81,7 @@ export const TEST_PARTS: Record<string, string[]> = {
   'browser': ['tests/e2e/'],
   'dev-server': [
     'tests/e2e/present.',
-    'tests/e2e/reactive-props.',
+    'tests/e2e/present-slides.',
     'tests/e2e/rehearsal.',
     'tests/e2e/slidev',
     'tests/e2e/slow-server.',

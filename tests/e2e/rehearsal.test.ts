@@ -2,12 +2,17 @@
 import type { Browser, BrowserContext, Locator, Page } from 'playwright-chromium'
 import type { FileServer } from './serve.ts'
 import type { TalkServer } from './talk-server.ts'
+import { readFileSync, rmSync } from 'node:fs'
+import { relative } from 'node:path'
 import process from 'node:process'
+import { parseSync } from '@slidev/parser'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { projectRoot, resolveProjectPath, toViteFsUrl } from '#base/paths'
 import { findFreePort } from '../../packages/cli/test/free-port.ts'
 import { getSiteWithNotes } from './built-site.ts'
 import { test } from './fixtures.ts'
 import { waitForSlide } from './geometry.ts'
+import { collectRefusedUrls, expectForbidden, writePrivateFiles } from './private-files.ts'
 import { serveFolder } from './serve.ts'
 import { PAGE_LOAD_TIMEOUT, startTalk } from './talk-server.ts'
 import { openPage } from './window-scenario.ts'
@@ -270,18 +275,25 @@ function rehearse(): void {
 describe('two browsers and the dev server', () => {
   let talk: TalkServer
   let port: number
+  let privateFiles: { folder: string; files: string[] }
+  let refusedUrls: string[][]
   const start = (...flags: string[]) =>
     startTalk('node', ['bin/podium.js', 'present', '--no-open', '--port', `${port}`, ...flags])
 
   beforeAll(async () => {
     port = await findFreePort()
+    privateFiles = writePrivateFiles()
     talk = await start()
-    presenter = await openPage(await createContext(), `${talk.url}presenter/`)
-    audience = await openPage(await createContext(), talk.url)
+
+    const contexts = await Promise.all([createContext(), createContext()])
+    refusedUrls = contexts.map(collectRefusedUrls)
+    presenter = await openPage(contexts[0], `${talk.url}presenter/`)
+    audience = await openPage(contexts[1], talk.url)
   })
   afterAll(async () => {
     await Promise.all([presenter, audience].map(page => page?.context().close()))
     await talk?.end()
+    rmSync(privateFiles.folder, { recursive: true })
   })
 
   rehearse()
@@ -306,23 +318,40 @@ describe('two browsers and the dev server', () => {
     expect(talk.output()).not.toContain('dropped')
   })
 
-  it('resumes at the presenter’s step when the server restarts, even if a slide was still loading', async () => {
-    const release = await holdSlide(30)
-    await reload(presenter)
-    await talk.end()
-    await Promise.all([presenter.waitForEvent('requestfailed'), release()])
-    await presenter.locator('#connection-lost').waitFor()
-    await presenter.keyboard.press('Space')
+  it('serves only the talk’s deck, and what it imports', async () => {
+    expect(refusedUrls.flat()).toEqual([])
 
-    const reloads = [presenter, audience].map(page => page.waitForEvent('load', { timeout: PAGE_LOAD_TIMEOUT }))
-    talk = await start()
-    await Promise.all(reloads)
-    await expectSlide(WATCH)
-    await expectStep(3)
+    // These slides import diagrams and scenes from the clone.
+    const { slides } = parseSync(readFileSync(resolveProjectPath('slides.md'), 'utf8'), 'slides.md')
+    for (const { index } of slides.filter(({ content }) => /<Diagram |<Scene /.test(content)))
+      expect((await fetch(`${talk.url}slides.md__slidev_${index + 1}.md?import`)).status).toBe(200)
+
+    const paths = privateFiles.files.flatMap(file => [toViteFsUrl(file), `/${relative(projectRoot, file)}`])
+    await expectForbidden(paths, talk.url)
   })
+
+  it(
+    'resumes at the presenter’s step when the server restarts, even if a slide was still loading',
+    { tags: 'full' },
+    async () => {
+      const release = await holdSlide(30)
+      await reload(presenter)
+      await talk.end()
+      await Promise.all([presenter.waitForEvent('requestfailed'), release()])
+      await presenter.locator('#connection-lost').waitFor()
+      await presenter.keyboard.press('Space')
+
+      const reloads = [presenter, audience].map(page => page.waitForEvent('load', { timeout: PAGE_LOAD_TIMEOUT }))
+      talk = await start()
+      await Promise.all(reloads)
+      await expectSlide(WATCH)
+      await expectStep(3)
+    },
+  )
 
   it.runIf(process.platform === 'linux')(
     'follows a phone with --remote, and lets a viewer on another device browse until the next step (needs Linux)',
+    { tags: 'full' },
     async () => {
       await Promise.all([presenter, audience].map(page => page.context().close()))
       await talk.end()
@@ -343,7 +372,7 @@ describe('two browsers and the dev server', () => {
   )
 })
 
-describe('two tabs of a site with notes', () => {
+describe('two tabs of a site with notes', { tags: 'full' }, () => {
   let site: FileServer
 
   beforeAll(async () => {

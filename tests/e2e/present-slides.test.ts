@@ -1,14 +1,50 @@
+/** What slides do in a presentation. No test edits the article, so all share one server. */
 import type { Browser, Page } from 'playwright-chromium'
 import type { PresentedArticle } from './present-article.ts'
+import { basename } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { test } from './fixtures.ts'
+import { waitForSlide } from './geometry.ts'
 import { presentArticle } from './present-article.ts'
 import { getPosition } from './window-scenario.ts'
 
-const ARTICLE =
-  '# Scheduling\n\n## Requests\n\nOne sentence.\n\n<!-- slide: file slider.slide.md -->\n\n' +
-  '<!-- slide: file controls.slide.md -->\n\n<!-- slide: file watch.slide.md -->\n'
-const SLIDE = `# Which node wins?
+const createSlideWithNote = (title: string) => `## ${title}\n\nOne sentence.\n\n<!-- note: Say ${title}. -->\n`
+
+const ARTICLE = `---
+title: Ponds
+lang: en
+---
+
+## Requests
+
+One sentence.
+
+<!-- slide: file slider.slide.md -->
+
+<!-- slide: file controls.slide.md -->
+
+<!-- slide: file watch.slide.md -->
+
+## Day
+
+- Frogs
+- Toads
+
+## Night
+
+<!-- slide: night -->
+
+- Bats
+- Owls
+
+<!-- slide: file styled.slide.md -->
+
+${['Ten', 'Eleven', 'Twelve'].map(createSlideWithNote).join('\n')}`
+
+const DAY_SLIDE = 6
+const NIGHT_SLIDE = 7
+
+const SLIDER_SLIDE = `# Which node wins?
 
 <script setup>
 import { ref } from 'vue'
@@ -61,17 +97,51 @@ const isDismissed = ref(false)
 </div>
 `
 
+const STYLED_SLIDES = [
+  '# Styled\n\n<style>\n.slidev-layout { background: rgb(1, 2, 3) !important }\n</style>',
+  '<div style="position: fixed; inset: 0; background: linear-gradient(rgb(4, 5, 6), navy)" />',
+]
+
 let talk: PresentedArticle
 let browser: Browser
+
 test.beforeAll(async ({ chromium }) => {
   talk = await presentArticle(ARTICLE, {
-    'slider.slide.md': SLIDE,
+    'slider.slide.md': SLIDER_SLIDE,
     'controls.slide.md': CONTROLS_SLIDE,
     'watch.slide.md': WATCH_SLIDE,
+    'styled.slide.md': STYLED_SLIDES.join('\n\n---\n\n'),
   })
   browser = chromium
 })
 afterAll(() => talk?.end())
+
+it('loads the neighbours’ notes ahead, and never reports loading notes as missing', async () => {
+  const context = await browser.newContext()
+  onTestFinished(() => context.close())
+
+  const requested = new Set<string>()
+  const server = Promise.withResolvers<void>()
+  await context.route('**/__slidev/slides/*', async route => {
+    requested.add(basename(route.request().url()))
+    await server.promise
+    await route.continue()
+  })
+  const page = await context.newPage()
+  await page.goto(talk.address('presenter/11'))
+  const readNotes = async () => (await page.locator('.slidev-note').textContent({ timeout: 300_000 }))?.trim()
+
+  expect(await readNotes()).toBe('')
+  await expect.poll(() => requested).toEqual(new Set(['10.json', '11.json', '12.json']))
+  server.resolve()
+  await expect.poll(readNotes).toContain('Say Eleven.')
+
+  // Clicks on a slide that is slow to load are dropped.
+  await waitForSlide(page)
+  await page.keyboard.press('ArrowRight')
+  await expect.poll(readNotes).toContain('Say Twelve.')
+  await expect.poll(() => requested).toContain('13.json')
+})
 
 it('reruns the scheduler when a slider moves, and keeps the step', async () => {
   const page = await talk.open(await browser.newContext(), '3')
@@ -124,6 +194,7 @@ describe('keys while a control has focus', () => {
   beforeAll(async () => {
     page = await talk.open(await browser.newContext(), '4')
   })
+  afterAll(() => page?.context().close())
 
   const readClicks = async () => Number((await getPosition(page)).split('.')[1])
 
@@ -200,5 +271,58 @@ describe('keys while a control has focus', () => {
     await page.click('#text')
     for (const key of ['a', 'Space', 'b', 'ArrowLeft', 'c', 'PageDown']) await expectSteps(key, 0)
     expect(await page.inputValue('#text')).toBe('a cb')
+  })
+})
+
+describe('the bars above and below a slide in a 4:3 window', () => {
+  let page: Page
+  beforeAll(async () => {
+    page = await talk.open(await browser.newContext({ viewport: { width: 1024, height: 768 } }), '1')
+  })
+
+  const getBackground = (selector: string) =>
+    page.locator(selector).evaluate(element => getComputedStyle(element).backgroundColor)
+  const getBarColor = () => getBackground('#slide-container')
+
+  /** Opens a slide, and returns the colour of its layout. */
+  async function openSlide(number: number): Promise<string> {
+    await page.evaluate(`__slidev__.nav.go(${number})`)
+    return getBackground(`#slide-content [data-slidev-no="${number}"] .slidev-layout:visible`)
+  }
+
+  it('have the colour of the cover, a night slide and a plain slide', async () => {
+    const colors = new Set<string>()
+
+    for (const number of [1, NIGHT_SLIDE, DAY_SLIDE]) {
+      const color = await openSlide(number)
+      await expect.poll(getBarColor).toBe(color)
+      colors.add(color)
+    }
+
+    expect(colors.size).toBe(3)
+  })
+
+  it.each([
+    [8, 'rgb(1, 2, 3)'],
+    [9, 'rgb(4, 5, 6)'],
+  ])('have the background of custom slide %i', async (number, color) => {
+    await openSlide(number)
+    await expect.poll(getBarColor).toBe(color)
+  })
+
+  it('keep a night slide dark when it is opened again', async () => {
+    for (const number of [NIGHT_SLIDE, DAY_SLIDE, NIGHT_SLIDE, 8, NIGHT_SLIDE]) await openSlide(number)
+    await page.locator(`#slide-content [data-slidev-no="${NIGHT_SLIDE}"].slidev-page-active`).waitFor()
+
+    expect(await openSlide(NIGHT_SLIDE)).toBe('rgb(14, 23, 41)')
+  })
+
+  it('follow the colour scheme', async () => {
+    const dark = await openSlide(NIGHT_SLIDE)
+    const light = await openSlide(DAY_SLIDE)
+    await expect.poll(getBarColor).toBe(light)
+
+    await page.keyboard.press('d')
+    await expect.poll(getBarColor).toBe(dark)
   })
 })

@@ -35,7 +35,7 @@ async function readField(run: ClusterRun, target: string, path: string): Promise
   return printed.trim()
 }
 
-describe.each(['9b7368f', '0.14.0'])('a link of %s', release => {
+describe.each(['9b7368f', '0.14.0', '0.15.0'])('a link of %s', release => {
   it('opens with the same objects, and its node still stopped', async () => {
     const run = await openStoredLink(release)
     const placements = list<Pod>(run.cluster, 'pods').map(({ metadata, spec }) => [metadata.name, spec?.nodeName])

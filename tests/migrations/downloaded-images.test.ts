@@ -6,16 +6,22 @@ import { compileFixture } from './compile-fixture.ts'
 
 const COPIES = join(FIXTURES, '0.14.0/project/downloaded-images')
 
-async function readShownImage(slide: string) {
-  const { open, outDir } = await compileFixture('0.14.0/project/herons.md')
+async function readShownImage(release: string, slide: string) {
+  const { open, outDir } = await compileFixture(`${release}/project/herons.md`)
   const [, url] = /<img src="([^"]+)"/.exec(open(slide)!.content)!
   return readFileSync(join(outDir, url!))
 }
 
 it('shows the copy that 0.14.0 saved for a URL with an accent, a query and a fragment', async () => {
-  expect(await readShownImage('a-heron-waits')).toEqual(readFileSync(join(COPIES, 'a794be3c75adca93.png')))
+  expect(await readShownImage('0.14.0', 'a-heron-waits')).toEqual(readFileSync(join(COPIES, 'a794be3c75adca93.png')))
 })
 
 it('shows the copy that 0.14.0 saved for a URL without an extension', async () => {
-  expect(String(await readShownImage('where-it-nests'))).toBe(readText(COPIES, '2fffa10cc0c881fc.svg'))
+  expect(String(await readShownImage('0.14.0', 'where-it-nests'))).toBe(readText(COPIES, '2fffa10cc0c881fc.svg'))
+})
+
+it('shows the copy that 0.15.0 saved for a URL with a port', async () => {
+  const copy = readFileSync(join(FIXTURES, '0.15.0/project/downloaded-images/bd9404d72be36ab1.png'))
+
+  expect(await readShownImage('0.15.0', 'a-heron-waits')).toEqual(copy)
 })

@@ -1,5 +1,5 @@
 /**
- * A project from `podium init` of 0.14.0, whose lockfile that release formatted for five of its packages.
+ * A project from each release's `podium init`, whose lockfile that release formatted for five of its packages.
  * `tests/package/install.test.ts` updates a project with npm.
  */
 import { cpSync } from 'node:fs'
@@ -9,15 +9,14 @@ import { createProject as initProject, STARTERS } from '../../packages/cli/src/i
 import { createProject, readProject } from '../../packages/cli/test/run-podium.ts'
 import { FIXTURES } from '../talk/create-clone.ts'
 
-const PROJECT = join(FIXTURES, '0.14.0/init')
-
-it('adds the missing files to a project of 0.14.0, and keeps its locked versions', async () => {
+it.each(['0.14.0', '0.15.0'])('completes a project of %s, and keeps its locked versions', async release => {
+  const stored = join(FIXTURES, release, 'init')
   const folder = createProject()
-  cpSync(PROJECT, folder, { recursive: true })
+  cpSync(stored, folder, { recursive: true })
 
   const { created, missingDependency, packageManager } = await initProject(folder, STARTERS.article)
 
-  expect(readProject(folder)).toMatchObject(readProject(PROJECT))
+  expect(readProject(folder)).toMatchObject(readProject(stored))
   expect(created).toContain('talk.md')
   expect(missingDependency).toBeUndefined()
   expect(packageManager).toBe('npm')

@@ -8,7 +8,7 @@ import { createProject, readProject, runPodium } from '../../packages/cli/test/r
 import { FIXTURES, readText } from '../talk/create-clone.ts'
 
 /** The options of each command. */
-const options = Object.entries<string>(JSON.parse(readText(FIXTURES, '0.14.0/commands.json')))
+const options = Object.entries<string>(JSON.parse(readText(FIXTURES, '0.15.0/commands.json')))
 
 it('leaves other code that is labelled exercise as code, without a warning', () => {
   const { text, warnings } = compile('# A\n\n## B\n\n```exercise\nSolve x + 1 = 2.\n```\n', { file: 'a.md' })

@@ -1,4 +1,4 @@
-/** `podium recording --from-audit` of 0.14.0 wrote night.story, and printed the directive that night.md shortens. */
+/** `podium recording --from-audit` of each release wrote night.story, and printed the directive that night.md shortens. */
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { buildRecordingSteps } from '#live/recording'
@@ -35,4 +35,20 @@ it('exports it as a page with one figure for each caption', async () => {
 
   expect(page.match(/<figure>/g)).toHaveLength(5)
   expect(page).toMatch(/We create the shop\..*A Service finds the pods\./s)
+})
+
+it('reads and plays a recording of 0.15.0', async () => {
+  const recording = readText(FIXTURES, '0.15.0/project/night.story')
+  const summaries = buildRecordingSteps(recording, []).steps.map(({ summary }) => summary)
+  const { open } = await compileFixture('0.15.0/project/night.md')
+
+  expect(parseRecording(recording).changes).toHaveLength(15)
+  expect(summaries.slice(3)).toEqual([
+    'kubectl → Deployment/shop',
+    'deployment-controller → ReplicaSet/96c678c46',
+    'replicaset-controller → Pod/x5kfk',
+    'kube-scheduler → Pod/x5kfk',
+    'kubelet → Pod/x5kfk',
+  ])
+  expect(open('the-shop-starts')?.content).toMatch(/<Scene name="cluster-story".*We create the shop.*Its pod gets/s)
 })

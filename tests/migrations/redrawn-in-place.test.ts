@@ -6,7 +6,7 @@ import { projectRoot } from '#base/paths'
 import { removeChecksums } from '../../packages/cli/src/deck/deck-checksum.ts'
 import { mergeDecks } from '../../packages/cli/src/deck/merge/merge-decks.ts'
 import { checkTags } from '../../packages/cli/src/deck/tags/check-tags.ts'
-import { FIXTURES, listReleasesSince, readText } from '../talk/create-clone.ts'
+import { FIXTURES, readText } from '../talk/create-clone.ts'
 
 type Edit = (slide: string) => string
 
@@ -41,7 +41,8 @@ function listWarnedIds(warnings: string[], message = 'has a new picture'): strin
   )
 }
 
-describe.each(listReleasesSince('0.11.0'))('a deck of %s', release => {
+// 0.15.0 redrew these slides.
+describe.each(['0.11.0', '0.12.0', '0.13.0', '0.14.0'])('a deck of %s', release => {
   const stored = readText(FIXTURES, release, 'slides.md')
 
   it.each([

@@ -140,6 +140,7 @@ it.each([
   ['0.12.0', released],
   ['0.13.0', lastReleased],
   ['0.14.0', readText(FIXTURES, '0.14.0/slides.md')],
+  ['0.15.0', readText(FIXTURES, '0.15.0/slides.md')],
 ])('keeps an edit on every slide of %s', (_, deck) => {
   const edited = deck.replaceAll(/^routeAlias: .*\n/gm, '$&mine: true\n')
   expect(merge(edited).split('mine: true')).toHaveLength(edited.split('mine: true').length)

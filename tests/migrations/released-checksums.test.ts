@@ -6,7 +6,7 @@ import { findChecksumDamage } from '../../packages/cli/src/deck/merge/find-damag
 import { addPartChecksums, mergeDecks } from '../../packages/cli/src/deck/merge/merge-decks.ts'
 import { splitDeck } from '../../packages/cli/src/deck/merge/slide-parts.ts'
 import { generate } from '../../packages/cli/test/deck/sample-deck.ts'
-import { FIXTURES, listReleasesSince, readText } from '../talk/create-clone.ts'
+import { FIXTURES, readText } from '../talk/create-clone.ts'
 
 const talk = readText(FIXTURES, '0.12.0/slides.md')
 const editTalk = (deck: string) => deck.replace('# Four words you’ll need', '# Vocabulary')
@@ -22,7 +22,7 @@ it('detects edits with the checksums of 0.12.0', () => {
   expect(decks.map(isEditedDeck)).toEqual([false, true, true])
 })
 
-it.each(listReleasesSince('0.12.0'))('merges the edited talk of %s with the current one', release => {
+it.each(['0.12.0', '0.13.0', '0.14.0', '0.15.0'])('merges the edited talk of %s with the current one', release => {
   const saved = readText(FIXTURES, release, 'slides.md')
   const generated = { text: removeChecksums(readText(projectRoot, 'slides.md')), hidden: [] }
   const { text, warnings } = mergeDecks(editTalk(saved), generated, 'slides.md')

@@ -46,7 +46,7 @@ function readZip(release: string, name: string): InputFile {
 function expectAllFiles({ article, sourceArchive }: Editor, zip: InputFile): void {
   const stored = unzipSync(zip.bytes)
 
-  expect(Object.keys(stored)).toEqual([ARTICLE, IMAGE])
+  expect(Object.keys(stored).toSorted()).toEqual([IMAGE, ARTICLE])
   expect(article.text).toBe(strFromU8(stored[ARTICLE]!))
   expect(sourceArchive.value).toEqual({
     path: ARTICLE,
@@ -67,7 +67,7 @@ function expectPublicSlides({ article, deck }: Editor): void {
 
 beforeEach(() => sessionStorage.clear())
 
-describe.each(['9b7368f', '0.14.0'])('the work of %s', release => {
+describe.each(['9b7368f', '0.14.0', '0.15.0'])('the work of %s', release => {
   const zip = readZip(release, 'pond.zip')
 
   it('opens from its ZIP', async () => {

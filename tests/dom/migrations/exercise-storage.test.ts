@@ -8,7 +8,8 @@ import { syncRun } from '../../../packages/live/src/cluster-run.ts'
 import { setUpExercise } from '../../../packages/live/src/exercises/headless.ts'
 import { loadWork } from '../../../packages/live/src/exercises/ui/saved-work.ts'
 import theBoard from '../../../talk/scenes/the-board.ts'
-import siteStorage from '../../fixtures/released/0.14.0/local-storage.json' with { type: 'json' }
+import storageOf14 from '../../fixtures/released/0.14.0/local-storage.json' with { type: 'json' }
+import storageOf15 from '../../fixtures/released/0.15.0/local-storage.json' with { type: 'json' }
 import originStorage from '../../fixtures/released/9b7368f/local-storage.json' with { type: 'json' }
 
 function restoreStorage(stored: Record<string, string>): void {
@@ -31,7 +32,7 @@ beforeEach(() => {
 })
 
 it('opens the progress that 0.14.0 saved', () => {
-  restoreStorage(siteStorage)
+  restoreStorage(storageOf14)
 
   expect(readProgress()).toEqual({
     name: 'Zoé',
@@ -41,8 +42,22 @@ it('opens the progress that 0.14.0 saved', () => {
   })
 })
 
-it("resumes an unfinished exercise of 0.14.0, with its hint and the student's changes", async () => {
-  restoreStorage(siteStorage)
+it('opens the progress that 0.15.0 saved', () => {
+  restoreStorage(storageOf15)
+
+  expect(readProgress()).toEqual({
+    name: 'Zoé',
+    last: { lesson: '', section: 'start-a-pod', view: 'read' },
+    seen: { '': ['start-a-pod', 'find-the-typo'] },
+    exercises: { hello: { commands: 1, hints: 1, solved: '2027-01-10' }, typo: { commands: 2, hints: 1 } },
+  })
+})
+
+it.each([
+  ['0.14.0', storageOf14],
+  ['0.15.0', storageOf15],
+])("resumes an unfinished exercise of %s, with its hint and the student's changes", async (_, stored) => {
+  restoreStorage(stored)
   const exercise = readBuiltInExercises('en').find(({ id }) => id === 'typo')!
   const work = loadWork(exercise)
   expect(work?.hint).toBe(1)

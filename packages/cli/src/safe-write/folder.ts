@@ -23,17 +23,15 @@ export interface OutputFolder {
   inputs?: readonly string[]
   /** Files that are known to be written, so that a conflict is reported before any slow work. */
   expectedFiles?: readonly string[]
-  /** Lists the generated files in output from a release that wrote no manifest. */
-  listFilesWithoutManifest?: (folder: string) => string[]
   /** Records checksums, and backs up a file that was edited before it is replaced or removed. */
   keepsEdits?: boolean
   /** For a partial output: whether an earlier file stays, although it wasn't written again. */
   isRetained?: (name: string) => boolean
 }
 
-function listOwnedFiles(root: string, { listFilesWithoutManifest }: OutputFolder): Set<string> {
+function listOwnedFiles(root: string): Set<string> {
   const manifest = readManifest(root)
-  const listed = manifest ? [...manifest, MANIFEST_FILE] : (listFilesWithoutManifest?.(root) ?? [])
+  const listed = manifest ? [...manifest, MANIFEST_FILE] : []
   return new Set(listed.filter(name => isPlainFileIn(root, name)))
 }
 
@@ -64,7 +62,7 @@ export function assertCanWriteFolder(output: OutputFolder): void {
     throw new UserError(
       `${path}: refusing to write into a folder that contains ${input}. Choose another one with --output`,
     )
-  assertNoConflicts(output, root, expectedFiles, listOwnedFiles(root, output))
+  assertNoConflicts(output, root, expectedFiles, listOwnedFiles(root))
 }
 
 function listFiles(folder: string): string[] {
@@ -139,7 +137,7 @@ function installFiles(draft: string, root: string, output: OutputFolder): void {
     fs.writeFileSync(manifest, formatManifest(files, checksums))
     return renameWithRetry(draft, root)
   }
-  const owned = listOwnedFiles(root, output)
+  const owned = listOwnedFiles(root)
   assertNoConflicts(output, root, files, owned)
   owned.delete(MANIFEST_FILE)
   const current = new Set([...files, ...[...owned].filter(name => output.isRetained?.(name))])

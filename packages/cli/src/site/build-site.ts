@@ -6,7 +6,6 @@ import { editorFileName } from '#editor'
 import extension from '#extension'
 import { shareBrowser } from '../browser/shared-browser.ts'
 import { waitForAll } from '../export/wait-for-all.ts'
-import { listSiteFiles } from '../migrations/list-site-files.ts'
 import { getPublishedSource } from '../reading-view/published-source.ts'
 import { assertCanWriteFolder, writeOutputFolder } from '../safe-write/folder.ts'
 import { readManifest } from '../safe-write/generated-files-manifest.ts'
@@ -98,12 +97,7 @@ function listExpectedFiles({ decks, editor }: SiteOptions): string[] {
 
 /** Rejects an unsafe output folder before the articles are compiled. */
 export function assertCanWriteSite(out: string, articles: readonly string[]): void {
-  assertCanWriteFolder({
-    path: out,
-    inputs: articles,
-    expectedFiles: PAGE_FILES,
-    listFilesWithoutManifest: listSiteFiles,
-  })
+  assertCanWriteFolder({ path: out, inputs: articles, expectedFiles: PAGE_FILES })
 }
 
 /**
@@ -119,7 +113,7 @@ export async function buildSite(options: SiteOptions): Promise<void> {
   const playgrounds = hooks ? await Promise.all(published.map(hooks.describePlayground)) : []
   hooks?.assertUniqueExercises(playgrounds)
   const hasPlayground = hooks !== undefined && (playground || playgrounds.some(({ isNeeded }) => isNeeded))
-  const output = { path: out, expectedFiles: listExpectedFiles(options), listFilesWithoutManifest: listSiteFiles }
+  const output = { path: out, expectedFiles: listExpectedFiles(options) }
   const site = { decks, course, address, notes, hasEditor: editor, hasPlayground, playgrounds, onWarning }
   await writeOutputFolder(output, async draft => {
     await shareBrowser(() => writeSite(site, draft))

@@ -6,9 +6,9 @@ import process from 'node:process'
 import { pathToFileURL } from 'node:url'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { resolveProjectPath } from '#base/paths'
-import { listSiteFiles } from '../../src/migrations/list-site-files.ts'
 import { writeOutputFolder } from '../../src/safe-write/folder.ts'
 import { formatManifest, MANIFEST_FILE } from '../../src/safe-write/generated-files-manifest.ts'
+import { assertCanWriteSite } from '../../src/site/build-site.ts'
 
 type Files = Record<string, string>
 
@@ -38,7 +38,7 @@ function readFiles(folder: string): Files {
 }
 
 function build(files: Files, path = site): Promise<void> {
-  return writeOutputFolder({ path, listFilesWithoutManifest: listSiteFiles }, async draft => writeFiles(draft, files))
+  return writeOutputFolder({ path }, async draft => writeFiles(draft, files))
 }
 
 const USER_FILES = { 'CNAME': 'example.org', '.git/HEAD': 'gh-pages', 'assets/logo.png': 'mine' }
@@ -78,7 +78,7 @@ it.each(['assets/logo.png', 'CNAME/index.html', 'assets'])('changes nothing when
 it('reports a predictable collision before it builds', async () => {
   writeFiles(site, { 'index.html': 'mine', 'sw.js': 'const files = ["index.html"]' })
   const write = vi.fn()
-  const output = { path: site, expectedFiles: ['index.html'], listFilesWithoutManifest: listSiteFiles }
+  const output = { path: site, expectedFiles: ['index.html'] }
   await expect(writeOutputFolder(output, write)).rejects.toThrow('index.html: refusing to overwrite')
   expect(write).not.toHaveBeenCalled()
 })
@@ -95,30 +95,18 @@ it('ignores manifest entries that leave the folder, follow a symlink or name a f
   expect(readFiles(site)).toMatchObject(USER_FILES)
 })
 
-/** A page as the released service worker describes it. */
-function createReleasedPage(prefix: string, listed: string[], unlisted: string[], html = ''): Files {
-  const worker =
-    `const version = "0123456789ab"\nconst files = ${JSON.stringify(['./', ...listed])}\n\n` +
-    "const prefix = 'podium ' + registration.scope + ' '\n"
-  return {
-    ...Object.fromEntries([...listed, ...unlisted].map(name => [prefix + name, 'old'])),
-    [`${prefix}index.html`]: html,
-    [`${prefix}sw.js`]: worker,
-  }
-}
+it('refuses a site without a manifest, whatever its service worker lists, and changes nothing', async () => {
+  const worker = `const files = ["./","assets/a.js"]\nconst prefix = 'podium ' + registration.scope + ' '\n`
+  const files = { ...USER_FILES, 'index.html': 'old', 'assets/a.js': 'old', 'sw.js': worker }
+  const refusal =
+    "index.html: refusing to overwrite a file that Podium didn't generate. Move it, or choose another folder with --output"
+  writeFiles(site, files)
 
-it("replaces an earlier release's site, but not the user's files or another site in it", async () => {
-  const kept = { ...USER_FILES, 'slides.pdf': 'mine', 'en/extra.pdf': 'mine', ...createReleasedPage('old/', [], []) }
-  writeFiles(site, {
-    ...kept,
-    ...createReleasedPage('', ['start.css'], ['share.png', 'desk.html'], '<a href="en/">'),
-    ...createReleasedPage('en/', ['assets/a.js'], ['cover.png', 'slides.pdf', 'handout.pdf', 'stills/1.json']),
-    ...createReleasedPage('en/read/', ['read.js'], ['share.png', 'scenes/hub.wide.svg']),
-    ...createReleasedPage('play/', ['fr.html'], ['share.fr.png']),
-    ...createReleasedPage('desk/', ['assets/editor.js'], []),
-  })
-  await build({ 'index.html': 'new' })
-  expect(readFiles(site)).toEqual({ ...kept, 'index.html': 'new' })
+  expect(() => assertCanWriteSite(site, [])).toThrow(refusal)
+  await expect(build({ 'index.html': 'new' })).rejects.toThrow(refusal)
+
+  expect(readFiles(site)).toEqual(files)
+  expect(fs.existsSync(join(site, MANIFEST_FILE))).toBe(false)
 })
 
 it('keeps the last good site when a build is killed, and cleans up on the next one', async () => {

@@ -2,7 +2,6 @@ import type { PDFDocument } from 'pdf-lib'
 import { Buffer } from 'node:buffer'
 import { readFile } from 'node:fs/promises'
 import { UserError } from '#base/errors'
-import { isChromiumProducer, isUnmarkedExport } from '../../migrations/unmarked-pdfs.ts'
 import { backUpFile, computeChecksum } from '../../safe-write/backup.ts'
 import { assertCanOverwrite } from '../../safe-write/overwrite.ts'
 import { resolveRealPath, statEntry } from '../../safe-write/real-path.ts'
@@ -71,8 +70,7 @@ async function inspectPdf(path: string): Promise<{ creator?: string; isAnnotated
     const bytes = await readFile(path)
     if (hasValidChecksum(bytes)) return { creator: PDF_CREATOR }
     const pdf = await loadPdf(bytes)
-    const isEdited = !isChromiumProducer(pdf.getProducer())
-    return { creator: pdf.getCreator(), isAnnotated: await hasUserAnnotations(pdf), isEdited }
+    return { creator: pdf.getCreator(), isAnnotated: await hasUserAnnotations(pdf), isEdited: true }
   } catch {
     return {}
   }
@@ -80,9 +78,8 @@ async function inspectPdf(path: string): Promise<{ creator?: string; isAnnotated
 
 /** Refuses to overwrite anything but a PDF that Podium exported and nobody has annotated. */
 export async function assertCanWritePdf(path: string): Promise<void> {
-  const { creator = '', isAnnotated } = await inspectPdf(path)
-  const isGenerated = creator === PDF_CREATOR || isUnmarkedExport(path, creator)
-  assertCanOverwrite(path, { name: 'a PDF', isGenerated: () => isGenerated })
+  const { creator, isAnnotated } = await inspectPdf(path)
+  assertCanOverwrite(path, { name: 'a PDF', isGenerated: () => creator === PDF_CREATOR })
   if (isAnnotated) {
     throw new UserError(
       `${path}: refusing to overwrite a PDF that has comments or drawings. ` +

@@ -216,6 +216,7 @@ export default defineConfig<OxlintConfig>({
     ...TYPE_AWARE_RULES,
     'podium/imports': 'error',
     'podium/no-focused-tests': 'error',
+    'podium/no-super-linear-backtracking': 'error',
     'import/no-cycle': 'error',
   },
   overrides: [

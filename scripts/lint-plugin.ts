@@ -1,5 +1,6 @@
 // Podium's own rules for oxlint.
 import type { LintRule } from './lint-rule.ts'
+import { analyse } from 'scslre'
 import { importsRule } from './import-rules.ts'
 import { talkNamesRule } from './talk-names.ts'
 
@@ -21,6 +22,26 @@ function forbidSyntax(selectors: string[], message: string): LintRule {
   return { create: context => ({ [selectors.join(', ')]: node => context.report({ node, message }) }) }
 }
 
+/** Such a pattern can take minutes on a long line of a user's file. */
+const backtrackingRule: LintRule = {
+  create: context => ({
+    Literal(node) {
+      if (!('regex' in node)) return
+
+      // `Move` would report nearly every pattern that isn't anchored.
+      const options = { reportTypes: { Move: false }, maxReports: 1 }
+      const [report] = analyse({ source: node.regex.pattern, flags: node.regex.flags }, options).reports
+      if (!report) return
+
+      const growth = report.exponential ? 'exponential' : 'polynomial'
+      context.report({
+        node,
+        message: `Two repetitions can share ${report.character.literal.source}, which takes ${growth} time.`,
+      })
+    },
+  }),
+}
+
 export default {
   meta: { name: 'podium' },
   rules: {
@@ -30,6 +51,7 @@ export default {
       NODE_ONLY_SELECTORS,
       'Pages may load this file, and some browsers lack this feature.',
     ),
+    'no-super-linear-backtracking': backtrackingRule,
     'no-talk-names': talkNamesRule,
   },
 }

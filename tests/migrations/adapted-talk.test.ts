@@ -21,7 +21,7 @@ it('keeps the words, the order and the hidden slides of a file of 0.15.0', async
       'A write needs a majority.',
       'In the control plane, only etcd stores data. Back it up.',
     ])
-  expect.soft(etcd.note).toMatch(/from week 2\?\s+\[click\] It has three members.*\s+\[click\] Back it up\./)
+  expect.soft(etcd.note).toMatch(/from week 2\?\s+\[click\] It has three members.*\n\s*\[click\] Back it up\./)
   expect.soft(open('rolling-update')?.title).toBe('Ship a new version')
   expect.soft(open('our-lab')?.content).toBe('# Our lab has four nodes\n\nEach team gets its own namespace.')
 

@@ -279,6 +279,10 @@ describe('templates', () => {
 
 describe('other mistakes', () => {
   testFile('bin/*.js', 'console.log(misspelled)', ['1: eslint(no-undef)'])
+  testFile('packages/compiler/src/*.ts', 'console.log(/^(?:a+)+$/)\nconsole.log(/^ *a? *$/)\nconsole.log(/^a+ *$/)', [
+    '1: podium(no-super-linear-backtracking)',
+    '2: podium(no-super-linear-backtracking)',
+  ])
   for (const source of ['vitest', './fixtures.ts'])
     testFile('tests/e2e/*.test.ts', `import { it } from '${source}'\nit.only('runs', () => {})`, [
       '2: podium(no-focused-tests)',

@@ -13,7 +13,6 @@ import { readPackageJson } from '../../packages/cli/src/package-json.ts'
 import { createSamplePdf } from '../../packages/cli/test/import/create-sample-pdf.ts'
 import { createSamplePowerPoint } from '../../packages/cli/test/import/create-sample-powerpoint.ts'
 import { createSampleWebPage } from '../../packages/cli/test/import/create-sample-web-page.ts'
-import { isFullRun } from '../../packages/compiler/test/sweep.ts'
 import { launchBrowser } from '../e2e/browser.ts'
 import { waitForSlide } from '../e2e/geometry.ts'
 import { collectPageErrors } from '../e2e/walk-deck.ts'
@@ -114,16 +113,40 @@ export function useInstallation(directory: string, install: (directory: string) 
   return { directory, runPodium, present }
 }
 
+/** Checks that a PDF of the article has its headings, and what both scenes draw. */
+async function checkPdf(file: string): Promise<void> {
+  const text = (await readPdfText(await readFile(file))).join(' ')
+  expect(text).toMatch(/Which node gets it.*node-2.*Two replicas.*--replicas=2/s)
+}
+
+export function testExport({ directory, runPodium }: Installation): void {
+  it('exports an article to PDF', async () => {
+    await runPodium('export', 'pods.md')
+    await checkPdf(join(directory, 'pods.pdf'))
+  })
+}
+
+/** Slidev's build depends on the layout of node_modules. */
+export function testBuild({ directory, runPodium }: Installation): void {
+  it('builds a site of an article, with its scene, fonts, licences and PDF', async () => {
+    await runPodium('build', 'pods.md')
+    const files = await readdir(join(directory, 'pods-site'), { recursive: true })
+    expect(files).toEqual(expect.arrayContaining(['index.html', 'slides.pdf', 'licenses.txt']))
+    expect(files.some(file => file.endsWith('.woff2'))).toBe(true)
+    expect(files.filter(file => /block-\w+-\w+\.wide\.json$/.test(file))).toHaveLength(1)
+    // Local paths must not leak into the site.
+    expect(files.filter(file => file.includes('node_modules'))).toEqual([])
+    expect(await readFile(join(directory, 'pods-site', 'licenses.txt'), 'utf8')).toContain('SIL OPEN FONT LICENSE')
+    expect(readText(directory, 'pods-site/read/index.html')).toContain('Two replicas')
+    await checkPdf(join(directory, 'pods-site/slides.pdf'))
+  })
+}
+
 /** The smoke test of every installation: the package is complete, and accepts released inputs. */
 export function testPackageContents({ directory, runPodium }: Installation): void {
   it('finds every file of the talk', async () => {
     const { stderr } = await runPodium('check', '--strict')
     expect(stderr).not.toContain('warning:')
-  })
-
-  it('exports an article to PDF', async () => {
-    await runPodium('export', 'pods.md')
-    expect((await readFile(join(directory, 'pods.pdf'))).subarray(0, 5).toString()).toBe('%PDF-')
   })
 
   it.each([
@@ -160,24 +183,13 @@ export function testPackageContents({ directory, runPodium }: Installation): voi
   })
 }
 
-/** Runs Slidev and Vite, which depend on the layout of node_modules. */
-export function testModuleResolution({ directory, runPodium, present }: Installation): void {
+/** Slidev's dev server depends on the layout of node_modules. */
+export function testPresent({ present }: Installation): void {
   it('presents the Kubernetes talk', async () => {
     const { page, url } = await present()
     await page.goto(`${url}scheduler-decision`)
     await page.locator('.scene:visible').first().waitFor()
     await expect.poll(() => readStyles(page)).toEqual({ hasFont: true, flex: ['flex'], absolute: ['absolute'] })
-  })
-
-  it('builds a site of an article, with its scene, fonts, licences and PDF', async () => {
-    await runPodium('build', 'pods.md')
-    const files = await readdir(join(directory, 'pods-site'), { recursive: true })
-    expect(files).toEqual(expect.arrayContaining(['index.html', 'slides.pdf', 'licenses.txt']))
-    expect(files.some(file => file.endsWith('.woff2'))).toBe(true)
-    expect(files.filter(file => /block-\w+-\w+\.wide\.json$/.test(file))).toHaveLength(1)
-    // Local paths must not leak into the site.
-    expect(files.filter(file => file.includes('node_modules'))).toEqual([])
-    expect(await readFile(join(directory, 'pods-site', 'licenses.txt'), 'utf8')).toContain('SIL OPEN FONT LICENSE')
   })
 }
 
@@ -224,7 +236,7 @@ export function testFeatures({ directory, runPodium, present }: Installation): v
       await runPodium('check', `imported/${name}.md`, '--lang', 'en', '--strict')
   })
 
-  it.runIf(isFullRun)('builds the talk’s own site (needs npm run test:full)', async () => {
+  it('builds the talk’s own site', async () => {
     await runPodium('build', '--editor', '--out', 'talk')
     expect(await readdir(join(directory, 'talk'))).toEqual(
       expect.arrayContaining(['index.html', 'en', 'fr', 'play', 'desk']),

@@ -4,21 +4,21 @@ import process from 'node:process'
 import { pathToFileURL } from 'node:url'
 import { describe } from 'vitest'
 import { projectRoot } from '#base/paths'
-import { isFullRun } from '../../packages/compiler/test/sweep.ts'
-import { hasPackagingChanged } from './has-packaging-changed.ts'
-import { execOptions, installGlobally, run, usePackageFolder } from './run-npm.ts'
-import { testLibrary, testPackageContents, useInstallation } from './test-installation.ts'
+import { hasPackagingChanged } from '../package/has-packaging-changed.ts'
+import { execOptions, installGlobally, run, usePackageFolder } from '../package/run-npm.ts'
+import { testExport, testLibrary, testPackageContents, useInstallation } from '../package/test-installation.ts'
 
 const { folder } = usePackageFolder()
 const repository = `git+${pathToFileURL(projectRoot).href}`
-const testsEveryInstaller = process.env.TEST_RELEASE === '1' || (isFullRun && hasPackagingChanged())
+const testsEveryInstaller = process.env.TEST_RELEASE === '1' || hasPackagingChanged()
 
-describe.runIf(isFullRun)('installed from a git URL (needs npm run test:full)', () => {
+describe('installed from a git URL', () => {
   const installation = useInstallation(join(folder, 'git'), async directory => {
     await run('npm', ['install', repository], { cwd: directory, ...execOptions })
     return ['npx', 'podium']
   })
 
+  testExport(installation)
   testPackageContents(installation)
   testLibrary(installation)
 })
@@ -28,6 +28,7 @@ describe.runIf(testsEveryInstaller)('installed globally from a git URL (needs TE
     installGlobally(directory, repository),
   )
 
+  testExport(installation)
   testPackageContents(installation)
 })
 
@@ -41,6 +42,7 @@ describe.runIf(testsEveryInstaller)('installed by pnpm from a git URL (needs TES
     return ['npx', '--yes', 'pnpm@10', 'exec', 'podium']
   })
 
+  testExport(installation)
   testPackageContents(installation)
   testLibrary(installation)
 })

@@ -108,7 +108,7 @@ export const TEST_PARTS: Record<string, string[]> = {
     'tests/full/renderers.',
     'tests/full/short-deck.',
   ],
-  'package': ['packages/unfold/', 'tests/full/addon.', 'tests/full/unfold.', 'tests/package/'],
+  'package': ['packages/unfold/', 'tests/full/addon.', 'tests/full/install-', 'tests/full/unfold.', 'tests/package/'],
 }
 
 function findTestPart(file: string): string | undefined {

@@ -15,7 +15,6 @@ import { addPartChecksums, mergeDecks } from '../../packages/cli/src/deck/merge/
 import { normalizePdfText } from '../../packages/cli/src/export/pdf/read-pdf.ts'
 import { restoreDeck } from '../../packages/cli/src/slidev/restore-deck.ts'
 import { readPdf } from '../../packages/cli/test/read-pdf.ts'
-import { isFullRun } from '../../packages/compiler/test/sweep.ts'
 import { createClone, FIXTURES, readText, removeScenes } from '../talk/create-clone.ts'
 
 /** A decision with its own input takes one page for each pod. */
@@ -155,16 +154,12 @@ it('exports a deck of 0.10.0 with an edited Mermaid block', { timeout: 600_000 }
   expect(restored + pdf.pages.join(' ')).not.toContain('PRIVATE')
 })
 
-it.runIf(isFullRun)(
-  'exports every slide of a deck of 9d3ebe8a (needs npm run test:full)',
-  { timeout: 600_000 },
-  async () => {
-    const { pdf, slides } = await exportEditedDeck(createClone(), edited)
+it('exports every slide of a deck of 9d3ebe8a', { tags: 'full', timeout: 600_000 }, async () => {
+  const { pdf, slides } = await exportEditedDeck(createClone(), edited)
 
-    const [scheduler, watch] = slides.slice(-2).map(({ index }) => getSlidePages(pdf, index).join(' '))
-    expect.soft(scheduler).toContain('large')
-    expect.soft(scheduler).toContain('small')
-    expect.soft(scheduler).toMatch(/3\sCPUs/)
-    expect.soft(watch).toContain('Chacun demande une fois')
-  },
-)
+  const [scheduler, watch] = slides.slice(-2).map(({ index }) => getSlidePages(pdf, index).join(' '))
+  expect.soft(scheduler).toContain('large')
+  expect.soft(scheduler).toContain('small')
+  expect.soft(scheduler).toMatch(/3\sCPUs/)
+  expect.soft(watch).toContain('Chacun demande une fois')
+})

@@ -1,6 +1,6 @@
 /**
  * A project from each release's `podium init`, whose lockfile that release formatted for five of its packages.
- * `tests/package/install.test.ts` updates a project with npm.
+ * `tests/full/install-tarball.test.ts` updates a project with npm.
  */
 import { cpSync } from 'node:fs'
 import { join } from 'node:path'

@@ -2,7 +2,6 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { readPdf } from '../../packages/cli/test/read-pdf.ts'
-import { isFullRun } from '../../packages/compiler/test/sweep.ts'
 import { EXTENSION_PACKAGES } from '../../scripts/import-rules.ts'
 import { createClone, readText, runNode } from '../talk/create-clone.ts'
 
@@ -25,8 +24,9 @@ function removeExtension(folder: string): void {
   writeFileSync(join(folder, 'none.css'), '')
 }
 
-it.runIf(isFullRun)(
-  'checks, exports and builds an article without the Kubernetes code and the talk (needs npm run test:full)',
+it(
+  'checks, exports and builds an article without the Kubernetes code and the talk',
+  { tags: 'full', timeout: 600_000 },
   async () => {
     const clone = createClone()
     const packages = [...EXTENSION_PACKAGES, 'cluster'].map(name => `packages/${name}`)
@@ -43,7 +43,6 @@ it.runIf(isFullRun)(
     expect(existsSync(join(clone, 'tea-site/index.html'))).toBe(true)
     expect(runPodium(clone, 'check').stderr).toContain('no article given')
   },
-  600_000,
 )
 
 it('checks an article although the talk’s config has a typo', () => {

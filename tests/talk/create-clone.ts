@@ -10,10 +10,6 @@ import { linkDependencies } from '../../packages/cli/test/link-dependencies.ts'
 
 export const FIXTURES = resolveProjectPath('tests/fixtures/released')
 
-const RELEASES = ['8beba6ae', '9d3ebe8a', '0.8.0', '0.9.0', '0.10.0', '0.11.0', '0.12.0', '0.13.0', '0.14.0']
-
-export const listReleasesSince = (first: string) => RELEASES.slice(RELEASES.indexOf(first))
-
 export const readText = (...path: string[]) => fs.readFileSync(join(...path), 'utf8')
 
 const createTempPath = () => join(fs.realpathSync(tmpdir()), `podium-clone-${randomUUID().slice(0, 8)}`)

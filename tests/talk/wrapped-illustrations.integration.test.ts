@@ -3,7 +3,6 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { findTalkCaptions } from '../../packages/cli/src/slidev/borrow-captions.ts'
 import { readPdf } from '../../packages/cli/test/read-pdf.ts'
-import { isFullRun } from '../../packages/compiler/test/sweep.ts'
 import { createClone, runNode } from './create-clone.ts'
 
 const SLIDES = { mine: { component: 'Mine' }, nodes: { component: 'NodeJars', props: { tells: 'question' } } }
@@ -17,9 +16,9 @@ const FILES = {
 }
 
 // Starting Slidev is slow.
-it.runIf(isFullRun)(
-  'exports a component that wraps an illustration, with the talk’s captions (needs npm run test:full)',
-  { timeout: 600_000 },
+it(
+  'exports a component that wraps an illustration, with the talk’s captions',
+  { tags: 'full', timeout: 600_000 },
   async () => {
     const clone = createClone()
     for (const [file, text] of Object.entries(FILES)) writeFileSync(join(clone, file), text)

@@ -1,3 +1,4 @@
+// @module-tag full
 import type { Font } from 'fontkit'
 import { readFileSync } from 'node:fs'
 import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises'

@@ -23,7 +23,7 @@ function getWorkflowCommand(folder: string): string {
   return spawnSync('sh', ['-c', run.replace('npx podium', 'echo')], { cwd: folder, encoding: 'utf8' }).stdout.trim()
 }
 
-it.runIf(process.platform !== 'win32')('shows its progress while npm packs the clone', () => {
+it.runIf(process.platform !== 'win32')('shows its progress while npm packs the clone', { tags: 'full' }, () => {
   const folder = createProject({ 'bin/npm': '#!/bin/sh\nsleep 4\nexit 1\n' })
   chmodSync(join(folder, 'bin/npm'), 0o755)
   const env = { ...process.env, PATH: `${join(folder, 'bin')}${delimiter}${process.env.PATH}` }
@@ -33,34 +33,47 @@ it.runIf(process.platform !== 'win32')('shows its progress while npm packs the c
   expect(stderr).toMatch(/^Packing Podium for the project\.\.\./)
 })
 
-it('creates a project that contains and locks its dependency, and whose article has no problems', () => {
-  const parent = createProject()
-  const next = expect.stringContaining('npx podium outline talk.md --minutes 10 --with')
-  expect(runInit('Café_Talk', parent)).toMatchObject({ status: 0, stdout: next, stderr: '' })
-  const folder = join(parent, 'Café_Talk')
-  const files = readProject(folder)
-  const { name, scripts, devDependencies } = JSON.parse(files['package.json']!)
-  expect(name).toBe('cafe-talk')
-  expect(Object.keys(files)).toEqual(expect.arrayContaining(['.gitignore', '.github/workflows/pages.yml']))
-  const tarball = gunzipSync(readFileSync(join(folder, devDependencies['podium-slides'].replace('file:', ''))))
-  for (const file of ['packages/cli/src/init/template/gitignore', 'dist/node/packages.cli.src.podium.js'])
-    expect(tarball.includes(Buffer.from(`package/${file}`)), file).toBe(true)
-  // npm would warn about it.
-  expect(tarball.includes('"prepare": "node')).toBe(false)
-  checkLockfile(folder)
-  expect(runPodium(`${scripts.check.replace('podium', '')} --strict`, folder)).toMatchObject({ status: 0, stderr: '' })
-}, 180_000)
+it(
+  'creates a project that contains and locks its dependency, and whose article has no problems',
+  { tags: 'full' },
+  () => {
+    const parent = createProject()
+    const next = expect.stringContaining('npx podium outline talk.md --minutes 10 --with')
+    expect(runInit('Café_Talk', parent)).toMatchObject({ status: 0, stdout: next, stderr: '' })
+    const folder = join(parent, 'Café_Talk')
+    const files = readProject(folder)
+    const { name, scripts, devDependencies } = JSON.parse(files['package.json']!)
+    expect(name).toBe('cafe-talk')
+    expect(Object.keys(files)).toEqual(expect.arrayContaining(['.gitignore', '.github/workflows/pages.yml']))
+    const tarball = gunzipSync(readFileSync(join(folder, devDependencies['podium-slides'].replace('file:', ''))))
+    for (const file of ['packages/cli/src/init/template/gitignore', 'dist/node/packages.cli.src.podium.js'])
+      expect(tarball.includes(Buffer.from(`package/${file}`)), file).toBe(true)
+    // npm would warn about it.
+    expect(tarball.includes('"prepare": "node')).toBe(false)
+    checkLockfile(folder)
+    expect(runPodium(`${scripts.check.replace('podium', '')} --strict`, folder)).toMatchObject({
+      status: 0,
+      stderr: '',
+    })
+  },
+  180_000,
+)
 
-it('adds an adaptation of the talk that has no problems, and publishes it', () => {
-  const folder = createProject({ 'package.json': createManifest('github:acme/podium') })
-  const next = expect.stringContaining('npx podium present lessons/01-kubernetes.md')
-  expect(runInit('--talk', folder)).toMatchObject({ status: 0, stdout: next })
-  expect(readProject(folder)).not.toHaveProperty(['talk.md'])
-  expect(getWorkflowCommand(folder)).toContain('build lessons --output dist')
-  const { steps } = parse(readProject(folder)['.github/workflows/pages.yml']!).jobs.build
-  expect(JSON.stringify(steps)).toMatch(/fonts-noto-cjk.*podium build/)
-  expect(runPodium('check lessons --strict', folder)).toMatchObject({ status: 0, stderr: '' })
-}, 180_000)
+it(
+  'adds an adaptation of the talk that has no problems, and publishes it',
+  { tags: 'full' },
+  () => {
+    const folder = createProject({ 'package.json': createManifest('github:acme/podium') })
+    const next = expect.stringContaining('npx podium present lessons/01-kubernetes.md')
+    expect(runInit('--talk', folder)).toMatchObject({ status: 0, stdout: next })
+    expect(readProject(folder)).not.toHaveProperty(['talk.md'])
+    expect(getWorkflowCommand(folder)).toContain('build lessons --output dist')
+    const { steps } = parse(readProject(folder)['.github/workflows/pages.yml']!).jobs.build
+    expect(JSON.stringify(steps)).toMatch(/fonts-noto-cjk.*podium build/)
+    expect(runPodium('check lessons --strict', folder)).toMatchObject({ status: 0, stderr: '' })
+  },
+  180_000,
+)
 
 it('writes a workflow that stops at a marker that hides nothing', () => {
   const folder = createProject({
@@ -122,7 +135,7 @@ it.each([
 
 const hasActionlint = spawnSync('actionlint', ['-version']).status === 0
 
-it.skipIf(!hasActionlint)('has GitHub workflows that pass actionlint (needs actionlint)', () => {
+it.skipIf(!hasActionlint)('has GitHub workflows that pass actionlint (needs actionlint)', { tags: 'full' }, () => {
   const workflows = [
     'packages/cli/src/init/template/pages.yml',
     '.github/workflows/pages.yml',

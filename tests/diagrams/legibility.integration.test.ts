@@ -1,3 +1,4 @@
+// @module-tag full
 import type { Browser, Page } from 'playwright-core'
 import type { Box } from '../../packages/diagrams/src/mermaid/flowchart/types.ts'
 import type { PageGlobals } from '../../packages/diagrams/src/mermaid/page/index.ts'

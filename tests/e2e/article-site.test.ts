@@ -1,3 +1,4 @@
+// @module-tag full
 import type { Browser } from 'playwright-chromium'
 import type { FileServer } from './serve.ts'
 import { mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises'

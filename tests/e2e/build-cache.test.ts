@@ -98,7 +98,7 @@ async function describeSite(site: string): Promise<Record<string, string>> {
   return hashes
 }
 
-it('builds only what an edit changes, and gives the same site as a clean build', async () => {
+it('builds only what an edit changes, and gives the same site as a clean build', { tags: 'full' }, async () => {
   const { folder, article, edit } = createTalk()
   const site = join(folder, 'talk-site')
   const listCached = () => globSync(join(CLI_CACHE_FOLDER, `builds/decks/${hashContent(article)}-*/*`))
@@ -139,7 +139,7 @@ it('builds only what an edit changes, and gives the same site as a clean build',
   expect(rebuilt).toEqual(await describeSite(site))
 })
 
-it('prints the PDF again after any edit, and for any other option', async () => {
+it('prints the PDF again after any edit, and for any other option', { tags: 'full' }, async () => {
   const { folder, article, edit } = createTalk()
   async function isPrinted(options = {}) {
     const { entry } = await compileArticle(article, { outDir: join(createProject(), 'deck') })
@@ -176,22 +176,26 @@ it.each(
     ],
     1,
   ),
-)("builds %s again after an edit of a file that the project's scene imports", async (_, directive, input) => {
-  const guide = readFileSync('docs/contributing/writing-a-scene.md', 'utf8')
-  const scene = /```ts\n([\s\S]+?)```/.exec(guide)![1]!.replace(/placed: 'The new pod.*/, 'placed,')
-  const folder = createProject({
-    'talk.md': `---\nlang: en\n---\n\n# Pods\n\n## Deleting\n\nText.\n\n<!-- ${directive} -->\n`,
-    'talk.outline.md': '---\nsource: talk.md\npublishSource: true\n---\n\n## Pods come back\n\nText.\n',
-    'pod.slide.md': '# Watch\n\n<Scene name="pod-deleted" />\n',
-    'scenes/pod-deleted.ts': `import { placed } from '../captions.ts'\n${scene}`,
-    'scenes/unfinished.ts': `${scene}\nconst =`,
-  })
+)(
+  "builds %s again after an edit of a file that the project's scene imports",
+  { tags: 'full' },
+  async (_, directive, input) => {
+    const guide = readFileSync('docs/contributing/writing-a-scene.md', 'utf8')
+    const scene = /```ts\n([\s\S]+?)```/.exec(guide)![1]!.replace(/placed: 'The new pod.*/, 'placed,')
+    const folder = createProject({
+      'talk.md': `---\nlang: en\n---\n\n# Pods\n\n## Deleting\n\nText.\n\n<!-- ${directive} -->\n`,
+      'talk.outline.md': '---\nsource: talk.md\npublishSource: true\n---\n\n## Pods come back\n\nText.\n',
+      'pod.slide.md': '# Watch\n\n<Scene name="pod-deleted" />\n',
+      'scenes/pod-deleted.ts': `import { placed } from '../captions.ts'\n${scene}`,
+      'scenes/unfinished.ts': `${scene}\nconst =`,
+    })
 
-  for (const word of ['Oldinclude', 'Newinclude']) {
-    writeFileSync(join(folder, 'captions.ts'), `export const placed = '${word}'\n`)
-    const { status, stderr } = runPodium(`build ${input} -o talk-site`, folder)
-    expect(status, stderr).toBe(0)
-    expect(stderr).not.toContain('unfinished')
-  }
-  expect(await findWords([join(folder, 'talk-site')])).toEqual(['Newinclude'])
-})
+    for (const word of ['Oldinclude', 'Newinclude']) {
+      writeFileSync(join(folder, 'captions.ts'), `export const placed = '${word}'\n`)
+      const { status, stderr } = runPodium(`build ${input} -o talk-site`, folder)
+      expect(status, stderr).toBe(0)
+      expect(stderr).not.toContain('unfinished')
+    }
+    expect(await findWords([join(folder, 'talk-site')])).toEqual(['Newinclude'])
+  },
+)

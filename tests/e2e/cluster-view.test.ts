@@ -1,3 +1,4 @@
+// @module-tag full
 import type { Browser, Page } from 'playwright-chromium'
 import type { StepDrawing } from '../../packages/scenes/src/draw/drawing-pieces.ts'
 import axe from 'axe-core'

@@ -1,3 +1,4 @@
+// @module-tag full
 /** The Copy button of a code block, on a built site's slides and in its reading view. */
 import type { Browser, BrowserContextOptions, Page } from 'playwright-chromium'
 import type { FileServer } from './serve.ts'

@@ -1,3 +1,4 @@
+// @module-tag full
 import type { BrowserContextOptions } from 'playwright-chromium'
 import type { SourceSlide } from './source-slides.ts'
 import { describe, expect, it } from 'vitest'

@@ -1,3 +1,4 @@
+// @module-tag full
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'
@@ -10,7 +11,7 @@ import { PAGE_LOAD_TIMEOUT, startTalk } from './talk-server.ts'
 
 it(
   'presents, exports, builds and previews the sample article with the commands of the quick starts',
-  { tags: 'full', timeout: 900_000 },
+  { timeout: 900_000 },
   async () => {
     const folder = createProject({
       'talk.md': readFileSync(resolveProjectPath('packages/cli/src/init/template/talk.md'), 'utf8'),

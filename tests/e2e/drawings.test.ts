@@ -50,32 +50,37 @@ it("puts the icons' licence in an HTML file that has icons", () => {
   expect(readFileSync(join(folder, 'talk.html'), 'utf8').includes('Phosphor Icons')).toBe(true)
 })
 
-it("keeps a full drawing's title, credit and click in the PDF and in PowerPoint, without the footer", async () => {
-  const folder = createProject({
-    'talk.md': '---\nfooter: Conf\n---\n\n# Keys\n\n## Locks\n\n<!-- slide: credit Jo Pond -->\n\n![](a.drawing.svg)\n',
-    'a.drawing.svg': '<svg class="full" viewBox="0 0 980 552"><text x="490" y="276" data-click="1">Open</text></svg>',
-  })
-  writeFileSync(join(folder, 'school.potx'), zipTemplate(createTemplateParts()))
-  const exportTo = (file: string, ...options: string[]) => {
-    const args = [PODIUM_CLI, 'export', 'talk.md', '--strict', '-o', file, ...options]
-    execFileSync(process.execPath, args, { cwd: folder, stdio: 'pipe' })
-    return readFileSync(join(folder, file))
-  }
+it(
+  "keeps a full drawing's title, credit and click in the PDF and in PowerPoint, without the footer",
+  { tags: 'full' },
+  async () => {
+    const folder = createProject({
+      'talk.md':
+        '---\nfooter: Conf\n---\n\n# Keys\n\n## Locks\n\n<!-- slide: credit Jo Pond -->\n\n![](a.drawing.svg)\n',
+      'a.drawing.svg': '<svg class="full" viewBox="0 0 980 552"><text x="490" y="276" data-click="1">Open</text></svg>',
+    })
+    writeFileSync(join(folder, 'school.potx'), zipTemplate(createTemplateParts()))
+    const exportTo = (file: string, ...options: string[]) => {
+      const args = [PODIUM_CLI, 'export', 'talk.md', '--strict', '-o', file, ...options]
+      execFileSync(process.execPath, args, { cwd: folder, stdio: 'pipe' })
+      return readFileSync(join(folder, file))
+    }
 
-  const [, page] = await readPdfText(exportTo('talk.pdf'))
-  const words = page!.replace(RE_WHITESPACE, '').match(/Conf|JoPond|Locks|Open/g)
-  expect(words?.sort()).toEqual(['JoPond', 'Locks', 'Open'])
+    const [, page] = await readPdfText(exportTo('talk.pdf'))
+    const words = page!.replace(RE_WHITESPACE, '').match(/Conf|JoPond|Locks|Open/g)
+    expect(words?.sort()).toEqual(['JoPond', 'Locks', 'Open'])
 
-  for (const file of [exportTo('own.pptx'), exportTo('school.pptx', '--template', 'school.potx')]) {
-    const { root, title, clicks } = readPptx(file).slides[1]!
-    const shape = findAll(root, 'p:sp').find(({ textContent }) => textContent === 'Locks')!
-    const bottom = Number(readAttributes(shape, 'a:off', 'y')[0]) + Number(readAttributes(shape, 'a:ext', 'cy')[0])
+    for (const file of [exportTo('own.pptx'), exportTo('school.pptx', '--template', 'school.potx')]) {
+      const { root, title, clicks } = readPptx(file).slides[1]!
+      const shape = findAll(root, 'p:sp').find(({ textContent }) => textContent === 'Locks')!
+      const bottom = Number(readAttributes(shape, 'a:off', 'y')[0]) + Number(readAttributes(shape, 'a:ext', 'cy')[0])
 
-    expect({ title, clicks }).toEqual({ title: 'Locks', clicks: [['Open']] })
-    expect(bottom).toBeLessThanOrEqual(0)
-    expect(root.textContent).toContain('Jo Pond')
-  }
-})
+      expect({ title, clicks }).toEqual({ title: 'Locks', clicks: [['Open']] })
+      expect(bottom).toBeLessThanOrEqual(0)
+      expect(root.textContent).toContain('Jo Pond')
+    }
+  },
+)
 
 const ORBIT_TALK = {
   'talk.md': `---\nlang: en\n---\n\n# Moon\n\n## Orbit\n\n<!-- slide: layout code-drawing, incremental -->
@@ -138,7 +143,7 @@ async function expectUniqueIds(page: Page): Promise<void> {
   expect(ids).toEqual([...new Set(ids)])
 }
 
-test('turns a part about its pivot in an HTML file, in step with the code', async ({ chromium }) => {
+test('turns a part about its pivot in an HTML file, in step with the code', { tags: 'full' }, async ({ chromium }) => {
   const folder = createProject(ORBIT_TALK)
   const file = join(folder, 'talk.html')
   await runCommand(process.execPath, [PODIUM_CLI, 'export', join(folder, 'talk.md'), '--strict', '-o', file])
@@ -156,34 +161,38 @@ test('turns a part about its pivot in an HTML file, in step with the code', asyn
   expect(await sampleMove(page, '[data-slide="2"]')).toEqual(['300 165'])
 })
 
-test('moves a part on a site and in its reading view, and prints a page before the move', async ({ chromium }) => {
-  const folder = createProject(ORBIT_TALK)
-  const site = join(folder, 'talk-site')
-  await runCommand(process.execPath, [PODIUM_CLI, 'build', join(folder, 'talk.md'), '--strict'])
-  const server = await serveFolder(site)
-  onTestFinished(() => server.close())
+test(
+  'moves a part on a site and in its reading view, and prints a page before the move',
+  { tags: 'full' },
+  async ({ chromium }) => {
+    const folder = createProject(ORBIT_TALK)
+    const site = join(folder, 'talk-site')
+    await runCommand(process.execPath, [PODIUM_CLI, 'build', join(folder, 'talk.md'), '--strict'])
+    const server = await serveFolder(site)
+    onTestFinished(() => server.close())
 
-  const printed = await readPdfText(readFileSync(join(site, 'slides.pdf')))
-  const lines = printed.slice(1, 3).map(text => text.replace(RE_WHITESPACE, '').match(/rise|turn|shine/g))
-  expect(lines).toEqual([['rise'], ['rise', 'turn', 'shine']])
+    const printed = await readPdfText(readFileSync(join(site, 'slides.pdf')))
+    const lines = printed.slice(1, 3).map(text => text.replace(RE_WHITESPACE, '').match(/rise|turn|shine/g))
+    expect(lines).toEqual([['rise'], ['rise', 'turn', 'shine']])
 
-  const slides = await openFrozen(chromium, `${server.url}#/2?clicks=1`)
-  const root = '#slideshow [data-slidev-no="2"]'
-  await expect.poll(() => slides.locator(`${root} code > .line:visible`).count()).toBe(2)
-  expect(await sampleMove(slides, root)).toEqual(['100 165'])
-  await pressAndSample(slides, root, 'ArrowLeft', 1)
-  await expectOrbit(slides, root)
-  await slides.keyboard.press('o')
-  await slides.locator('.svg-drawing').nth(1).waitFor({ state: 'attached' })
-  await expectUniqueIds(slides)
+    const slides = await openFrozen(chromium, `${server.url}#/2?clicks=1`)
+    const root = '#slideshow [data-slidev-no="2"]'
+    await expect.poll(() => slides.locator(`${root} code > .line:visible`).count()).toBe(2)
+    expect(await sampleMove(slides, root)).toEqual(['100 165'])
+    await pressAndSample(slides, root, 'ArrowLeft', 1)
+    await expectOrbit(slides, root)
+    await slides.keyboard.press('o')
+    await slides.locator('.svg-drawing').nth(1).waitFor({ state: 'attached' })
+    await expectUniqueIds(slides)
 
-  const reading = await openFrozen(chromium, `${server.url}read/`)
-  await reading.locator('.picture [data-move]').waitFor()
-  expect(await sampleMove(reading, '.picture')).toEqual(['100 165'])
-  await reading.locator('.previous-step').click()
-  expect(await sampleMove(reading, '.picture')).toEqual(['200 265', '300 165'])
+    const reading = await openFrozen(chromium, `${server.url}read/`)
+    await reading.locator('.picture [data-move]').waitFor()
+    expect(await sampleMove(reading, '.picture')).toEqual(['100 165'])
+    await reading.locator('.previous-step').click()
+    expect(await sampleMove(reading, '.picture')).toEqual(['200 265', '300 165'])
 
-  await reading.setViewportSize({ width: 390, height: 800 })
-  await reading.locator('.enlarge').click()
-  await expectUniqueIds(reading)
-})
+    await reading.setViewportSize({ width: 390, height: 800 })
+    await reading.locator('.enlarge').click()
+    await expectUniqueIds(reading)
+  },
+)

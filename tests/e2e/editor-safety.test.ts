@@ -103,7 +103,7 @@ async function exportSingleFile(): Promise<{ html: string; images: Buffer[] }> {
   return { html, images }
 }
 
-it('shows an incremental list whole in its thumbnail', async () => {
+it('shows an incremental list whole in its thumbnail', { tags: 'full' }, async () => {
   await dropFile('steps.md', '# Ponds\n\n## Stages\n\n<!-- slide: incremental -->\n\n- Egg\n- Tadpole\n- Frog\n')
   await page.locator('.thumb li', { hasText: 'Frog' }).waitFor({ state: 'attached' })
   await expect.poll(() => page.locator('.thumb li.waiting').count()).toBe(0)
@@ -391,7 +391,7 @@ it('adds the speaker notes to a PowerPoint file on request', async () => {
   expect(readPptx(bytes).slides[1]!.notes).toContain('Ask who has a pond.')
 })
 
-it("keeps a drawing's effects, moves and notes in a PowerPoint file", async () => {
+it("keeps a drawing's effects, moves and notes in a PowerPoint file", { tags: 'full' }, async () => {
   const files = Object.entries(ORBIT_FILES).map(([name, text]) => [name, strToU8(text)] as const)
   await dropFile('sky.zip', zipSync(Object.fromEntries(files)))
   await getButton('Hand out').click()
@@ -399,7 +399,7 @@ it("keeps a drawing's effects, moves and notes in a PowerPoint file", async () =
   expectOrbitSlides(await download(/^PowerPoint with speaker notes/))
 })
 
-it("uses a PowerPoint placeholder and warns if the browser can't rasterize", async () => {
+it("uses a PowerPoint placeholder and warns if the browser can't rasterize", { tags: 'full' }, async () => {
   await page.evaluate(() => {
     OffscreenCanvas.prototype.convertToBlob = () => Promise.reject(new DOMException('Tainted', 'SecurityError'))
   })
@@ -409,7 +409,7 @@ it("uses a PowerPoint placeholder and warns if the browser can't rasterize", asy
   expect(await page.getByRole('alert').textContent()).toMatch(/lacks a video, scene or image on slides? [\d, ]*4/)
 })
 
-it('formats citations and shows an image in a data URL', async () => {
+it('formats citations and shows an image in a data URL', { tags: 'full' }, async () => {
   const pixel =
     'data:image/png;base64,iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNkYPhfDwAChwGA60e6kgAAAABJRU5ErkJggg=='
   const archive = zipSync({

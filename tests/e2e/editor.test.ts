@@ -195,95 +195,99 @@ describe('the web editor', () => {
     await page.close()
   })
 
-  it('edits, presents, prints and saves a dropped lesson, with the same slides as podium present', async () => {
-    const page = await browser.newPage({ viewport: { width: 1280, height: 900 } })
-    const errors = await collectPageErrors(page, server.url)
-    await page.goto(`${server.url}desk/?lang=en`)
-    const pictures = { 'bee.svg': createSvg('gold'), 'bowl.svg': createSvg('navy') }
-    await dropFiles(page, { 'garden.md': lesson, ...pictures })
-    const first = [
-      'The school garden',
-      'Why bees come',
-      'What they carry',
-      'When they sleep',
-      'Where they drink',
-      'Questions?',
-    ]
-    await expect.poll(() => readTitles(page)).toEqual(first)
+  it(
+    'edits, presents, prints and saves a dropped lesson, with the same slides as podium present',
+    { tags: 'full' },
+    async () => {
+      const page = await browser.newPage({ viewport: { width: 1280, height: 900 } })
+      const errors = await collectPageErrors(page, server.url)
+      await page.goto(`${server.url}desk/?lang=en`)
+      const pictures = { 'bee.svg': createSvg('gold'), 'bowl.svg': createSvg('navy') }
+      await dropFiles(page, { 'garden.md': lesson, ...pictures })
+      const first = [
+        'The school garden',
+        'Why bees come',
+        'What they carry',
+        'When they sleep',
+        'Where they drink',
+        'Questions?',
+      ]
+      await expect.poll(() => readTitles(page)).toEqual(first)
 
-    // Edit three slides: select another sentence, change a title, and hide one.
-    await page.getByRole('button', { name: /^Slide 2:/ }).click()
-    await page.getByRole('button', { name: 'Colours tell them' }).click()
-    const readSecondSlide = () => page.locator('.thumb').nth(1).textContent()
-    await expect.poll(readSecondSlide).not.toContain('Bees look for food')
-    expect(await readSecondSlide()).toContain('Colours tell them')
-    // Add the first sentence, then remove it again.
-    await page.getByRole('button', { name: 'Show this sentence too' }).click()
-    await expect.poll(readSecondSlide).toMatch(/Bees look for food.*Colours tell them/)
-    await page.getByRole('button', { name: 'Bees look for food' }).click()
-    await expect.poll(readSecondSlide).not.toContain('Bees look for food')
-    await page.getByRole('button', { name: /^Slide 3:/ }).click()
-    await page.getByRole('textbox', { name: 'Title' }).fill('Pollen travels')
-    await page.getByRole('textbox', { name: 'Title' }).press('Enter')
-    await expect.poll(() => readTitles(page)).toContain('Pollen travels')
-    await page.getByRole('button', { name: /^Slide 4:/ }).click()
-    await page.getByRole('button', { name: 'Hide', exact: true }).click()
-    const editedTitles = ['The school garden', 'Why bees come', 'Pollen travels', 'Where they drink', 'Questions?']
-    await expect.poll(() => readTitles(page)).toEqual(editedTitles)
-    // Removing one marker restores the slide.
-    await page.getByRole('button', { name: /: Hidden up to here$/ }).click()
-    await expect.poll(() => readTitles(page)).toEqual(editedTitles.toSpliced(3, 0, 'When they sleep'))
-    await page.getByRole('button', { name: 'Hide', exact: true }).click()
-    await expect.poll(() => readTitles(page)).toEqual(editedTitles)
+      // Edit three slides: select another sentence, change a title, and hide one.
+      await page.getByRole('button', { name: /^Slide 2:/ }).click()
+      await page.getByRole('button', { name: 'Colours tell them' }).click()
+      const readSecondSlide = () => page.locator('.thumb').nth(1).textContent()
+      await expect.poll(readSecondSlide).not.toContain('Bees look for food')
+      expect(await readSecondSlide()).toContain('Colours tell them')
+      // Add the first sentence, then remove it again.
+      await page.getByRole('button', { name: 'Show this sentence too' }).click()
+      await expect.poll(readSecondSlide).toMatch(/Bees look for food.*Colours tell them/)
+      await page.getByRole('button', { name: 'Bees look for food' }).click()
+      await expect.poll(readSecondSlide).not.toContain('Bees look for food')
+      await page.getByRole('button', { name: /^Slide 3:/ }).click()
+      await page.getByRole('textbox', { name: 'Title' }).fill('Pollen travels')
+      await page.getByRole('textbox', { name: 'Title' }).press('Enter')
+      await expect.poll(() => readTitles(page)).toContain('Pollen travels')
+      await page.getByRole('button', { name: /^Slide 4:/ }).click()
+      await page.getByRole('button', { name: 'Hide', exact: true }).click()
+      const editedTitles = ['The school garden', 'Why bees come', 'Pollen travels', 'Where they drink', 'Questions?']
+      await expect.poll(() => readTitles(page)).toEqual(editedTitles)
+      // Removing one marker restores the slide.
+      await page.getByRole('button', { name: /: Hidden up to here$/ }).click()
+      await expect.poll(() => readTitles(page)).toEqual(editedTitles.toSpliced(3, 0, 'When they sleep'))
+      await page.getByRole('button', { name: 'Hide', exact: true }).click()
+      await expect.poll(() => readTitles(page)).toEqual(editedTitles)
 
-    // The presentation starts at the open slide.
-    await page.getByRole('button', { name: 'Present' }).click()
-    await expect.poll(() => page.locator('.stage h1').textContent()).toBe('Where they drink')
-    await page.keyboard.press('ArrowRight')
-    await expect.poll(() => page.locator('.stage h1').textContent()).toBe('Questions?')
-    // Space operates a button that has keyboard focus, and advances after a click on one.
-    const previous = page.locator('.stage nav button').first()
-    await previous.click()
-    await page.keyboard.press('Space')
-    await expect.poll(() => page.locator('.stage h1').textContent()).toBe('Questions?')
-    await previous.press('Space')
-    await expect.poll(() => page.locator('.stage h1').textContent()).toBe('Where they drink')
-    await page.keyboard.press('Escape')
+      // The presentation starts at the open slide.
+      await page.getByRole('button', { name: 'Present' }).click()
+      await expect.poll(() => page.locator('.stage h1').textContent()).toBe('Where they drink')
+      await page.keyboard.press('ArrowRight')
+      await expect.poll(() => page.locator('.stage h1').textContent()).toBe('Questions?')
+      // Space operates a button that has keyboard focus, and advances after a click on one.
+      const previous = page.locator('.stage nav button').first()
+      await previous.click()
+      await page.keyboard.press('Space')
+      await expect.poll(() => page.locator('.stage h1').textContent()).toBe('Questions?')
+      await previous.press('Space')
+      await expect.poll(() => page.locator('.stage h1').textContent()).toBe('Where they drink')
+      await page.keyboard.press('Escape')
 
-    await page.evaluate(() => {
-      window.print = () => (document.body.dataset.printed = String(document.querySelectorAll('.print h1').length))
-    })
-    await page.getByRole('button', { name: 'Hand out' }).click()
-    await page.getByRole('button', { name: /^Print or/ }).click()
-    await expect.poll(() => page.locator('body').getAttribute('data-printed')).toBe('5')
-    await page.getByRole('button', { name: 'Hand out' }).click()
-    await page.evaluate(() => {
-      window.print = () => (document.body.dataset.printed = document.querySelector('.lesson-pages')!.textContent!)
-    })
-    await page.getByRole('button', { name: /^Print the lesson/ }).click()
-    // Text that isn't on the slide is printed next to it.
-    await expect.poll(() => page.locator('body').getAttribute('data-printed')).toContain('Bees look for food')
+      await page.evaluate(() => {
+        window.print = () => (document.body.dataset.printed = String(document.querySelectorAll('.print h1').length))
+      })
+      await page.getByRole('button', { name: 'Hand out' }).click()
+      await page.getByRole('button', { name: /^Print or/ }).click()
+      await expect.poll(() => page.locator('body').getAttribute('data-printed')).toBe('5')
+      await page.getByRole('button', { name: 'Hand out' }).click()
+      await page.evaluate(() => {
+        window.print = () => (document.body.dataset.printed = document.querySelector('.lesson-pages')!.textContent!)
+      })
+      await page.getByRole('button', { name: /^Print the lesson/ }).click()
+      // Text that isn't on the slide is printed next to it.
+      await expect.poll(() => page.locator('body').getAttribute('data-printed')).toContain('Bees look for food')
 
-    const save = page.getByRole('button', { name: 'Save', exact: true })
-    const [saved] = await Promise.all([page.waitForEvent('download'), save.click()])
-    const text = await readFile(await saved.path(), 'utf8')
-    const withoutDirectives = text.replaceAll(/<!--.*?-->\n*/g, '')
-    expect(withoutDirectives.replaceAll(/\n+/g, '\n')).toBe(lesson.replaceAll(/\n+/g, '\n'))
-    const readThumbnails = () => readSlides(page.locator('.thumb'))
-    await expect.poll(async () => (await readThumbnails()).flatMap(({ pictures }) => pictures)).toEqual([300, 300])
-    const shown = await readThumbnails()
+      const save = page.getByRole('button', { name: 'Save', exact: true })
+      const [saved] = await Promise.all([page.waitForEvent('download'), save.click()])
+      const text = await readFile(await saved.path(), 'utf8')
+      const withoutDirectives = text.replaceAll(/<!--.*?-->\n*/g, '')
+      expect(withoutDirectives.replaceAll(/\n+/g, '\n')).toBe(lesson.replaceAll(/\n+/g, '\n'))
+      const readThumbnails = () => readSlides(page.locator('.thumb'))
+      await expect.poll(async () => (await readThumbnails()).flatMap(({ pictures }) => pictures)).toEqual([300, 300])
+      const shown = await readThumbnails()
 
-    // The saved file gives the same slides when reopened, and in `podium present`.
-    await reloadAfterSave(page)
-    await dropFiles(page, { 'garden.md': text, ...pictures })
-    await expect.poll(() => readSlides(page.locator('.thumb'))).toEqual(shown)
-    expect(errors).toEqual({ console: [], failed: [], foreign: [] })
-    const onDisk = { 'garden.md': text, 'pictures/bee.svg': pictures['bee.svg'], 'bowl.svg': pictures['bowl.svg'] }
-    expect(await readPresentedSlides(onDisk, shown.length)).toEqual(shown)
-    await page.close()
-  })
+      // The saved file gives the same slides when reopened, and in `podium present`.
+      await reloadAfterSave(page)
+      await dropFiles(page, { 'garden.md': text, ...pictures })
+      await expect.poll(() => readSlides(page.locator('.thumb'))).toEqual(shown)
+      expect(errors).toEqual({ console: [], failed: [], foreign: [] })
+      const onDisk = { 'garden.md': text, 'pictures/bee.svg': pictures['bee.svg'], 'bowl.svg': pictures['bowl.svg'] }
+      expect(await readPresentedSlides(onDisk, shown.length)).toEqual(shown)
+      await page.close()
+    },
+  )
 
-  it('applies the same logo, colour and font as podium present', async () => {
+  it('applies the same logo, colour and font as podium present', { tags: 'full' }, async () => {
     const folder = await mkdtemp(join(tmpdir(), 'podium-desk-'))
     const readFont = (name: string) =>
       readFile(resolveProjectPath(`node_modules/katex/dist/fonts/KaTeX_Main-${name}.woff2`))
@@ -342,7 +346,7 @@ describe('the web editor', () => {
     await page.close()
   })
 
-  it('works as a single file from disk and renders diagrams offline', async () => {
+  it('works as a single file from disk and renders diagrams offline', { tags: 'full' }, async () => {
     const context = await browser.newContext({ offline: true })
     const page = await context.newPage()
     const file = pathToFileURL(join(site, editorFileName)).href
@@ -374,7 +378,7 @@ describe('the web editor', () => {
     await context.close()
   })
 
-  it('measures the first label in another script as it does later ones', async () => {
+  it('measures the first label in another script as it does later ones', { tags: 'full' }, async () => {
     const page = await browser.newPage()
     await page.goto(`${server.url}desk/?lang=en`)
     const toArticle = (id: string) =>
@@ -401,7 +405,7 @@ describe('the web editor', () => {
     await page.close()
   })
 
-  it('compiles the same decks as the CLI', async () => {
+  it('compiles the same decks as the CLI', { tags: 'full' }, async () => {
     const [name] = (await readdir(join(site, 'desk/assets'))).filter(file => file.startsWith('deck.worker'))
     const articles = await Promise.all((await listFixtureArticles('articles')).map(path => readFile(path, 'utf8')))
     const page = await browser.newPage()

@@ -1,3 +1,4 @@
+// @module-tag full
 import type { Tab } from './engines/engine.ts'
 import type { FileServer } from './serve.ts'
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'

@@ -10,7 +10,7 @@ const getExercise = (id: string) => readBuiltInExercises('en').find(task => task
 
 // tests/full/exercises.test.ts runs the solution of every exercise.
 describe('the exercises', () => {
-  it('follow the lessons, accept any way of solving, and record the results', () =>
+  it('follow the lessons, accept any way of solving, and record the results', { tags: 'full' }, () =>
     site.open('play/en.html#tasks', { locale: 'en-GB' }, async page => {
       await page.getByRole('heading', { name: /^\d\. Control plane components$/ }).waitFor()
       await page.getByRole('link', { name: 'Start', exact: true }).click()
@@ -54,7 +54,8 @@ describe('the exercises', () => {
       await page.locator('.task-list').getByRole('button', { name: 'Reset progress' }).click()
       await page.reload()
       await page.getByText('First exercise').waitFor()
-    }))
+    }),
+  )
 
   it('hide the cause, explain a near miss, keep the work across a reload, and restart', () =>
     site.open('play/en.html#task/nobody-answers', {}, async page => {
@@ -90,7 +91,7 @@ describe('the exercises', () => {
       await page.locator('.exercise-checklist .met', { hasText: 'The Service has endpoints' }).waitFor()
     }))
 
-  it('can be solved on a phone by tapping words', () =>
+  it('can be solved on a phone by tapping words', { tags: 'full' }, () =>
     site.open('play/en.html#task/comes-back', phone, async page => {
       const readTab = () => page.getByRole('tab', { selected: true }).textContent()
       await page.locator('.live-cluster[data-ready]').waitFor()
@@ -110,7 +111,8 @@ describe('the exercises', () => {
       await waitForSolved(page, getExercise('comes-back'))
       await runCommands(page, ['kubectl get pods'])
       expect(await readTab()).toBe('Terminal')
-    }))
+    }),
+  )
 
   it('report an unknown exercise in the URL', () =>
     site.open('play/en.html#task/nothing', {}, async page => {
@@ -118,7 +120,7 @@ describe('the exercises', () => {
     }))
 })
 
-describe('the exercise page', () => {
+describe('the exercise page', { tags: 'full' }, () => {
   it('keeps each row of a table on one line on a phone, and scrolls it sideways', () =>
     site.open('play/en.html#task/quota', phone, async page => {
       const prompt = page.getByRole('textbox', { name: 'Command line' })

@@ -42,17 +42,21 @@ $$\\frac{dN}{dt} = rN$$
 ![A sound](clip.wav)
 `
 
-it('exports a deck that Slidev renders without its addon prompts, unused fonts or guessed links', async () => {
-  await using folder = await mkdtempDisposable(join(tmpdir(), 'podium-html-'))
-  const article = '# Ponds\n\n## One\n\n```typst\n= Hi\n```\n\n<!-- slide: file own.slide.md -->\n'
-  await writeFile(join(folder.path, 'ponds.md'), article)
-  await writeFile(join(folder.path, 'own.slide.md'), '# Mine\n\nOpen README.md {{ 1 + 1 }} times.\n')
-  await exportCommand.execute([join(folder.path, 'ponds.md'), '--format', 'html'])
+it(
+  'exports a deck that Slidev renders without its addon prompts, unused fonts or guessed links',
+  { tags: 'full' },
+  async () => {
+    await using folder = await mkdtempDisposable(join(tmpdir(), 'podium-html-'))
+    const article = '# Ponds\n\n## One\n\n```typst\n= Hi\n```\n\n<!-- slide: file own.slide.md -->\n'
+    await writeFile(join(folder.path, 'ponds.md'), article)
+    await writeFile(join(folder.path, 'own.slide.md'), '# Mine\n\nOpen README.md {{ 1 + 1 }} times.\n')
+    await exportCommand.execute([join(folder.path, 'ponds.md'), '--format', 'html'])
 
-  const html = await readFile(join(folder.path, 'ponds.html'), 'utf8')
-  expect(html.includes('Open README.md 2 times.')).toBe(true)
-  expect(html.match(/data:font\//g)!.length).toBeLessThan(4)
-})
+    const html = await readFile(join(folder.path, 'ponds.html'), 'utf8')
+    expect(html.includes('Open README.md 2 times.')).toBe(true)
+    expect(html.match(/data:font\//g)!.length).toBeLessThan(4)
+  },
+)
 
 it('exports one HTML file that plays its clicks from disk, without a request', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'podium-html-'))

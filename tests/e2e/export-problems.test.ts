@@ -47,13 +47,17 @@ async function exportWith(content: string) {
   return { warnings, text: (await readPdfText(await readFile(out))).join(' ') }
 }
 
-it('finds nothing missing with text that ends in an ellipsis or is in closed details, or a Mermaid shape that has a shadow', async () => {
-  const style = 'width: 200px; overflow: hidden; white-space: nowrap; text-overflow: ellipsis'
-  const details = '<details><summary>Hint</summary>Nobody prints these folded words</details>'
-  const { warnings, text } = await exportWith(`<div style="${style}">${LONG_TITLE}</div>${details}`)
-  expect(warnings).toEqual([])
-  expect(text).toContain('Public gateway')
-})
+it(
+  'finds nothing missing with text that ends in an ellipsis or is in closed details, or a Mermaid shape that has a shadow',
+  { tags: 'full' },
+  async () => {
+    const style = 'width: 200px; overflow: hidden; white-space: nowrap; text-overflow: ellipsis'
+    const details = '<details><summary>Hint</summary>Nobody prints these folded words</details>'
+    const { warnings, text } = await exportWith(`<div style="${style}">${LONG_TITLE}</div>${details}`)
+    expect(warnings).toEqual([])
+    expect(text).toContain('Public gateway')
+  },
+)
 
 it('writes the PDF and warns if text is missing from it or runs over the edge', async () => {
   const filtered = '<div style="filter: blur(1px)">Chromium prints these words as an image</div>'
@@ -65,7 +69,7 @@ it('writes the PDF and warns if text is missing from it or runs over the edge', 
   expect(text).toContain('Debt')
 })
 
-it('reports each error on a slide with its number', async () => {
+it('reports each error on a slide with its number', { tags: 'full' }, async () => {
   const out = join(folder, 'errors.pdf')
   const slides = [
     '<Scene name="missing" />',

@@ -1,3 +1,4 @@
+// @module-tag full
 import type { Browser, BrowserContextOptions, Page } from 'playwright-chromium'
 import type { ServedSite } from './fixtures.ts'
 import { Buffer } from 'node:buffer'

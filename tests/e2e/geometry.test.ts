@@ -1,3 +1,4 @@
+// @module-tag full
 import type { Browser, Page } from 'playwright-chromium'
 import { readFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'

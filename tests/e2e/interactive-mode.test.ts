@@ -1,3 +1,4 @@
+// @module-tag full
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-chromium'
 import type { ExpectStatic, TestContext } from 'vitest'
 import type { ServedSite } from './fixtures.ts'

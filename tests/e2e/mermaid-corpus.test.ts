@@ -1,3 +1,4 @@
+// @module-tag full
 /**
  * Compares articles and the addon with stock Mermaid.
  * - MERMAID_CORPUS: a folder whose examples.json lists `{ id, code }`. Defaults to our fixtures.

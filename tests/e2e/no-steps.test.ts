@@ -1,3 +1,4 @@
+// @module-tag full
 import type { PdfContent } from '../../packages/cli/test/read-pdf.ts'
 import { spawnSync } from 'node:child_process'
 import { copyFile, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'

@@ -1,3 +1,4 @@
+// @module-tag full
 /** What a course shows offline, and the names of its PDFs. The lessons' pages are stand-ins, so nothing is built. */
 import type { Browser, Page } from 'playwright-chromium'
 import type { Site } from '../../packages/cli/src/site/site.ts'

@@ -1,3 +1,4 @@
+// @module-tag full
 /** The service worker on an unreliable network. The site has one hand-written lesson, so it needs no build. */
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'

@@ -131,7 +131,7 @@ it('keeps a language that was saved earlier', { tags: 'full' }, async () => {
   )
 })
 
-it('caches the pages of a visit that lasts a few seconds', async () => {
+it('caches the pages of a visit that lasts a few seconds', { tags: 'full' }, async () => {
   await visitThenGoOffline(
     {},
     async (page, url) => {
@@ -151,7 +151,7 @@ it('caches the pages of a visit that lasts a few seconds', async () => {
   )
 })
 
-it('loads a slide’s cluster from the playground’s files, and caches it', async () => {
+it('loads a slide’s cluster from the playground’s files, and caches it', { tags: 'full' }, async () => {
   const scene = BUILT_IN_SCENE
   await visitThenGoOffline(
     {},
@@ -177,7 +177,7 @@ it('loads a slide’s cluster from the playground’s files, and caches it', asy
   expect([count(/^checkpoint/), count(/^cluster-0-/)]).toEqual([0, count(/^block-/)])
 })
 
-it('reopens the interactive cluster offline on a host with clean URLs', async () => {
+it('reopens the interactive cluster offline on a host with clean URLs', { tags: 'full' }, async () => {
   const openCluster = async (page: Page, address: string) => {
     await page.goto('about:blank')
     await page.goto(address)

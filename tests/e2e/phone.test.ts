@@ -1,3 +1,4 @@
+// @module-tag full
 import { describe, expect, it } from 'vitest'
 import { useBuiltSite } from './fixtures.ts'
 import { waitForSlide } from './geometry.ts'

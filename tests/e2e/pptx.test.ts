@@ -32,7 +32,7 @@ it('exports an article as editable PowerPoint slides, with only its speaker note
   expect(findAll(slides[5]!.root, 'a:buClr').flatMap(color => findAll(color, 'a:srgbClr'))).toHaveLength(2)
 })
 
-it('indents wrapped code, and exempts code from spelling checks', async () => {
+it('indents wrapped code, and exempts code from spelling checks', { tags: 'full' }, async () => {
   const folder = await mkdtemp(join(tmpdir(), 'podium-pptx-'))
   onTestFinished(() => rm(folder, { recursive: true, force: true }))
   const code = `def mittel(werte):\n    return ${'sum(werte) + '.repeat(9)}1`
@@ -94,39 +94,43 @@ Which is even?
 Answer: B
 `
 
-it('keeps the text around formulas editable, embeds a GIF, and asks a question before it answers', async () => {
-  const folder = await mkdtemp(join(tmpdir(), 'podium-pptx-'))
-  onTestFinished(() => rm(folder, { recursive: true, force: true }))
-  await writeFile(join(folder, 'a.md'), MEDIA_ARTICLE)
-  await copyFile(resolveProjectPath('tests/fixtures/image-metadata/blink.gif'), join(folder, 'blink.gif'))
-  await copyFile(resolveProjectPath('tests/fixtures/animations/blocks.png'), join(folder, 'blocks.png'))
-  await runCommand(process.execPath, [PODIUM_CLI, 'export', join(folder, 'a.md'), '-o', join(folder, 'a.pptx')])
-  const [, list, table, lamp, blocks, ...questions] = readPptx(await readFile(join(folder, 'a.pptx'))).slides
-  expect(list!.title).toBe('The mean x\u0304 of a sample')
-  expect(readParagraphs(list!.root).join('\n')).toMatch(
-    /Add all the values together\nDivide by their count:[\s\S]* once/,
-  )
-  expect(list!.images.map(({ alt }) => alt)).toEqual([String.raw`\frac{1}{n}\sum_i x_i`])
-  expect(findAll(table!.root, 'a:tr').map(readParagraphs)).toEqual([
-    ['Function', 'Derivative'],
-    ['x2', ''],
-    ['dmax', '2log\u2009n'],
-  ])
-  // A formula's cell has no text, but needs a size, or its row grows.
-  const sizes = findAll(table!.root, 'a:tc').map(cell => readAttributes(cell, 'a:endParaRPr', 'sz')[0])
-  expect(sizes[3]).toBe(sizes[5])
-  const scripts = findAll(table!.root, 'a:r').filter(run => findAll(run, 'a:rPr')[0]?.getAttribute('baseline'))
-  expect(scripts.map(({ textContent }) => textContent).join('')).toBe('2maxlog\u2009n')
-  expect(table!.images).toHaveLength(1)
-  expect([...lamp!.images[0]!.bytes]).toEqual([...stripImageMetadata(await readFile(join(folder, 'blink.gif')))])
-  // PowerPoint would show an animated PNG's first frame. The acTL chunk marks an animation.
-  expect(new TextDecoder('latin1').decode(blocks!.images[0]!.bytes)).not.toContain('acTL')
-  const texts = questions.map(({ root }) => readParagraphs(root).join()).filter(text => /An error|Two/.test(text))
-  expect(texts.map(text => text.includes('✓'))).toEqual([false, true, false, true])
-  expect(texts[3]).toMatch(/Two[^✓]{0,3}✓/)
-  const lettered = questions.flatMap(({ root }) => findAll(root, 'a:buAutoNum'))
-  expect(lettered).toHaveLength(8)
-})
+it(
+  'keeps the text around formulas editable, embeds a GIF, and asks a question before it answers',
+  { tags: 'full' },
+  async () => {
+    const folder = await mkdtemp(join(tmpdir(), 'podium-pptx-'))
+    onTestFinished(() => rm(folder, { recursive: true, force: true }))
+    await writeFile(join(folder, 'a.md'), MEDIA_ARTICLE)
+    await copyFile(resolveProjectPath('tests/fixtures/image-metadata/blink.gif'), join(folder, 'blink.gif'))
+    await copyFile(resolveProjectPath('tests/fixtures/animations/blocks.png'), join(folder, 'blocks.png'))
+    await runCommand(process.execPath, [PODIUM_CLI, 'export', join(folder, 'a.md'), '-o', join(folder, 'a.pptx')])
+    const [, list, table, lamp, blocks, ...questions] = readPptx(await readFile(join(folder, 'a.pptx'))).slides
+    expect(list!.title).toBe('The mean x\u0304 of a sample')
+    expect(readParagraphs(list!.root).join('\n')).toMatch(
+      /Add all the values together\nDivide by their count:[\s\S]* once/,
+    )
+    expect(list!.images.map(({ alt }) => alt)).toEqual([String.raw`\frac{1}{n}\sum_i x_i`])
+    expect(findAll(table!.root, 'a:tr').map(readParagraphs)).toEqual([
+      ['Function', 'Derivative'],
+      ['x2', ''],
+      ['dmax', '2log\u2009n'],
+    ])
+    // A formula's cell has no text, but needs a size, or its row grows.
+    const sizes = findAll(table!.root, 'a:tc').map(cell => readAttributes(cell, 'a:endParaRPr', 'sz')[0])
+    expect(sizes[3]).toBe(sizes[5])
+    const scripts = findAll(table!.root, 'a:r').filter(run => findAll(run, 'a:rPr')[0]?.getAttribute('baseline'))
+    expect(scripts.map(({ textContent }) => textContent).join('')).toBe('2maxlog\u2009n')
+    expect(table!.images).toHaveLength(1)
+    expect([...lamp!.images[0]!.bytes]).toEqual([...stripImageMetadata(await readFile(join(folder, 'blink.gif')))])
+    // PowerPoint would show an animated PNG's first frame. The acTL chunk marks an animation.
+    expect(new TextDecoder('latin1').decode(blocks!.images[0]!.bytes)).not.toContain('acTL')
+    const texts = questions.map(({ root }) => readParagraphs(root).join()).filter(text => /An error|Two/.test(text))
+    expect(texts.map(text => text.includes('✓'))).toEqual([false, true, false, true])
+    expect(texts[3]).toMatch(/Two[^✓]{0,3}✓/)
+    const lettered = questions.flatMap(({ root }) => findAll(root, 'a:buAutoNum'))
+    expect(lettered).toHaveLength(8)
+  },
+)
 
 const LONG_URL = `https://example.org/${'a'.repeat(1981)}`
 const VIEWERS_ARTICLE = `---
@@ -157,7 +161,7 @@ lang: en
 ![A label](label.drawing.svg)
 `
 
-it('writes links, videos and labels that work in other viewers', async () => {
+it('writes links, videos and labels that work in other viewers', { tags: 'full' }, async () => {
   const folder = await mkdtemp(join(tmpdir(), 'podium-pptx-'))
   onTestFinished(() => rm(folder, { recursive: true, force: true }))
   await writeFile(join(folder, 'a.md'), VIEWERS_ARTICLE)
@@ -293,14 +297,14 @@ it('converts pictures to animated shapes in a dark template, and exposes nothing
   expect(stderr).toMatch(/a\.md:\d+: notice: a picture on slide 7 has a gradient/)
 })
 
-it('makes an image only of a shape with an effect, and starts a slide at each move', async () => {
+it('makes an image only of a shape with an effect, and starts a slide at each move', { tags: 'full' }, async () => {
   const folder = createProject(ORBIT_FILES)
   await runCommand(process.execPath, [PODIUM_CLI, 'export', join(folder, 'sky.md'), '--format=pptx', '--notes'])
 
   expectOrbitSlides(await readFile(join(folder, 'sky.pptx')))
 })
 
-it("divides notes by the slide's clicks, where stepped code comes before a drawing", async () => {
+it("divides notes by the slide's clicks, where stepped code comes before a drawing", { tags: 'full' }, async () => {
   const note = '<!-- note: Start. [click] Code. [click] Move. -->'
   const slide = `## Steps\n<!-- from: none -->\n\n\`\`\`js {1|2}\na()\nb()\n\`\`\`\n\n![A dot](dot.drawing.svg)\n\n${note}\n`
   const folder = createProject({
@@ -316,37 +320,41 @@ it("divides notes by the slide's clicks, where stepped code comes before a drawi
   expect(slides.map(({ notes }) => notes)).toEqual(['Start.\n\n▸ Code.', 'Move.'])
 })
 
-it('exports static slides with --with-clicks and --no-steps, and a drawing with too many shapes as an image', async () => {
-  const folder = await mkdtemp(join(tmpdir(), 'podium-pptx-'))
-  onTestFinished(() => rm(folder, { recursive: true, force: true }))
-  const dots = Array.from({ length: 2001 }, (_, index) => {
-    return `<path class="line" d="M${10 + (index % 80) * 10} ${10 + Math.floor(index / 80) * 10}h4"/>`
-  })
-  await writeFile(join(folder, 'dots.drawing.svg'), `<svg viewBox="0 0 868 330">${dots.join('')}</svg>`)
-  await writeFile(
-    join(folder, 'a.md'),
-    '# Ponds\n\n## Seasons\n\n<!-- slide: incremental -->\n\n- Spring\n- Summer\n\n## Spawn\n\n![Eggs](dots.drawing.svg)\n',
-  )
+it(
+  'exports static slides with --with-clicks and --no-steps, and a drawing with too many shapes as an image',
+  { tags: 'full' },
+  async () => {
+    const folder = await mkdtemp(join(tmpdir(), 'podium-pptx-'))
+    onTestFinished(() => rm(folder, { recursive: true, force: true }))
+    const dots = Array.from({ length: 2001 }, (_, index) => {
+      return `<path class="line" d="M${10 + (index % 80) * 10} ${10 + Math.floor(index / 80) * 10}h4"/>`
+    })
+    await writeFile(join(folder, 'dots.drawing.svg'), `<svg viewBox="0 0 868 330">${dots.join('')}</svg>`)
+    await writeFile(
+      join(folder, 'a.md'),
+      '# Ponds\n\n## Seasons\n\n<!-- slide: incremental -->\n\n- Spring\n- Summer\n\n## Spawn\n\n![Eggs](dots.drawing.svg)\n',
+    )
 
-  async function exportWith(flag: string) {
-    const output = join(folder, `a${flag}.pptx`)
-    const args = [PODIUM_CLI, 'export', join(folder, 'a.md'), flag, '-o', output]
-    const { stderr } = await spawnCommand(process.execPath, args)
-    const { slides } = readPptx(await readFile(output))
-    expect(slides.flatMap(({ clicks }) => clicks)).toEqual([])
+    async function exportWith(flag: string) {
+      const output = join(folder, `a${flag}.pptx`)
+      const args = [PODIUM_CLI, 'export', join(folder, 'a.md'), flag, '-o', output]
+      const { stderr } = await spawnCommand(process.execPath, args)
+      const { slides } = readPptx(await readFile(output))
+      expect(slides.flatMap(({ clicks }) => clicks)).toEqual([])
 
-    return { stderr, slides, lists: slides.filter(({ title }) => title === 'Seasons').map(({ body }) => body) }
-  }
+      return { stderr, slides, lists: slides.filter(({ title }) => title === 'Seasons').map(({ body }) => body) }
+    }
 
-  expect((await exportWith('--with-clicks')).lists).toEqual([[], ['Spring'], ['Spring', 'Summer']])
+    expect((await exportWith('--with-clicks')).lists).toEqual([[], ['Spring'], ['Spring', 'Summer']])
 
-  const { stderr, slides, lists } = await exportWith('--no-steps')
-  expect(lists).toEqual([['Spring', 'Summer']])
-  expect(slides.find(({ title }) => title === 'Spawn')!.images).toHaveLength(1)
-  expect(stderr).toMatch(/notice: .*more than 2000 shapes/)
-})
+    const { stderr, slides, lists } = await exportWith('--no-steps')
+    expect(lists).toEqual([['Spring', 'Summer']])
+    expect(slides.find(({ title }) => title === 'Spawn')!.images).toHaveLength(1)
+    expect(stderr).toMatch(/notice: .*more than 2000 shapes/)
+  },
+)
 
-it('keeps the images of a table on their cells, beside editable text', async () => {
+it('keeps the images of a table on their cells, beside editable text', { tags: 'full' }, async () => {
   const folder = await mkdtemp(join(tmpdir(), 'podium-pptx-'))
   onTestFinished(() => rm(folder, { recursive: true, force: true }))
   const table = '| Lamp | Works |\n| - | - |\n| ![Lamp](blink.gif) Desk | [![Yes](blink.gif)](https://example.org) |'

@@ -1,3 +1,4 @@
+// @module-tag full
 /** What slides do in a presentation. No test edits the article, so all share one server. */
 import type { Browser, Page } from 'playwright-chromium'
 import type { PresentedArticle } from './present-article.ts'

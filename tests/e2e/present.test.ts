@@ -35,7 +35,7 @@ test.beforeAll(async ({ chromium }) => {
 })
 afterAll(() => talk?.end())
 
-it('keeps all windows at the same position through late joins, reloads and edits', async () => {
+it('keeps all windows at the same position through late joins, reloads and edits', { tags: 'full' }, async () => {
   const deleteFifth = () =>
     save(
       createSampleArticle(
@@ -152,7 +152,7 @@ it.each(
     ['slide', /\/@slidev\/slides\/7\/md/],
     ['font', /\.woff2/],
   ]),
-)('reloads the page when a %s request is dropped', async (_, file) => {
+)('reloads the page when a %s request is dropped', { tags: 'full' }, async (_, file) => {
   const context = await browser.newContext()
   let requested = 0
   await context.route(file, route => (++requested === 1 ? route.abort('failed') : route.continue()))
@@ -242,7 +242,7 @@ function countBlankFrames(selector: string): void {
   requestAnimationFrame(() => countBlankFrames(selector))
 }
 
-it('leaves the screen blank for at most one frame when a slide is added', async () => {
+it('leaves the screen blank for at most one frame when a slide is added', { tags: 'full' }, async () => {
   const context = await browser.newContext()
   await context.addInitScript(
     `requestAnimationFrame(() => (${countBlankFrames})('.last-slide, #slide-content .slidev-layout'))`,
@@ -360,7 +360,7 @@ it('prints a warning once in the terminal and shows it briefly to the presenter'
   await message.waitFor({ state: 'detached' })
 })
 
-it('keeps the position when the first formula makes Slidev restart its server', async () => {
+it('keeps the position when the first formula makes Slidev restart its server', { tags: 'full' }, async () => {
   const readPosition = () => getPosition(presenter).catch(() => 'loading')
   await waitForSlide(presenter)
   await presenter.bringToFront()
@@ -380,7 +380,7 @@ it('keeps the position when the first formula makes Slidev restart its server', 
   await expect.poll(() => formula.allTextContents()).toEqual(['\\ce{H2O}'])
 })
 
-it('plays a video for the audience when the presenter starts it', async () => {
+it('plays a video for the audience when the presenter starts it', { tags: 'full' }, async () => {
   const [here, there] = [presenter, projector]
   await copyFile(resolveProjectPath('tests/fixtures/red-rectangle.webm'), join(talk.folder, 'square.webm'))
   await save(`${createSampleArticle('With a film', ['Two'])}\n## A film\n\n![A square](square.webm)\n`)
@@ -398,7 +398,7 @@ it('plays a video for the audience when the presenter starts it', async () => {
     .toBeGreaterThan(0)
 })
 
-it('updates the list of slides when a custom slide moves', async () => {
+it('updates the list of slides when a custom slide moves', { tags: 'full' }, async () => {
   await writeFile(join(talk.folder, 'custom.slide.md'), '# Custom\n')
   const saveWithCustomSlide = (section: string) =>
     save(createSampleArticle('Moved').replace(`## ${section}\n`, '$&\n<!-- slide: file custom.slide.md -->\n'))
@@ -414,7 +414,7 @@ it('updates the list of slides when a custom slide moves', async () => {
   await expect.poll(findCustomSlide).toBe(8)
 })
 
-it('shows an edited title as text while loading, in the article’s language', async () => {
+it('shows an edited title as text while loading, in the article’s language', { tags: 'full' }, async () => {
   await save(createSampleArticle('1 <b> 2 & $& </script>').replace('"en"', '"fr"'))
   await expect.poll(async () => (await fetch(talk.address('1'))).text()).toContain('Chargement')
   const { page } = await openWhileHolding(await browser.newContext(), RE_ENTRY)

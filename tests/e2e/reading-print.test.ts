@@ -100,7 +100,7 @@ it('prints the key step while the reader is at another, and leaves the reader th
   expect(await page.locator('.key-step').count()).toBe(0)
 })
 
-it('prints a dark page in dark ink and the page’s font, and turns it dark again', async () => {
+it('prints a dark page in dark ink and the page’s font, and turns it dark again', { tags: 'full' }, async () => {
   const page = await openPage({ colorScheme: 'dark' })
   await page.emulateMedia({ media: 'print' })
   await page.evaluate(() => dispatchEvent(new Event('beforeprint')))
@@ -116,7 +116,7 @@ it('prints a dark page in dark ink and the page’s font, and turns it dark agai
   expect(await page.locator('html.dark').count()).toBe(1)
 })
 
-it.each(['offline', 'with data saver'])('prints the key step %s', async condition => {
+it.each(['offline', 'with data saver'])('prints the key step %s', { tags: 'full' }, async condition => {
   const page = await openPage()
   if (condition === 'offline') {
     await page.waitForLoadState('networkidle')

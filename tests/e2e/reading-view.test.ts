@@ -92,7 +92,7 @@ describe.each(decksToTest)('the reading view in $language', ({ language }) => {
     })
   })
 
-  it('fits every diagram on the smallest phone, with text of at least 12 px', async () => {
+  it('fits every diagram on the smallest phone, with text of at least 12 px', { tags: 'full' }, async () => {
     await open(`${language}/read/`, { ...phone, viewport: { width: 360, height: 640 } }, async page => {
       const figures = page.locator('.player:not(.scene) .view:visible')
       expect(await figures.count()).toBeGreaterThan(8)
@@ -117,7 +117,7 @@ describe.each(decksToTest)('the reading view in $language', ({ language }) => {
     })
   })
 
-  it('shows every step’s whole picture with its caption at 390 × 664', async () => {
+  it('shows every step’s whole picture with its caption at 390 × 664', { tags: 'full' }, async () => {
     await open(`${language}/read/`, { ...phone, viewport: { width: 390, height: 664 } }, async page => {
       const players = await page.locator('.player:visible').all()
       expect(players.length).toBeGreaterThan(40)
@@ -131,17 +131,21 @@ describe.each(decksToTest)('the reading view in $language', ({ language }) => {
     })
   })
 
-  it('gives a picture the height of a phone in landscape, and wraps a long word in its caption', async () => {
-    await open(`${language}/read/#hub`, { ...phone, viewport: { width: 750, height: 340 } }, async page => {
-      const player = page.locator('.passage:has(#hub) > .player')
-      await player.locator('.picture > *').waitFor()
-      expect((await player.evaluate(measureSteps)).flatMap(({ outside }) => outside)).toEqual([])
-      expect((await player.locator('.picture').boundingBox())!.height).toBeGreaterThan(200)
+  it(
+    'gives a picture the height of a phone in landscape, and wraps a long word in its caption',
+    { tags: 'full' },
+    async () => {
+      await open(`${language}/read/#hub`, { ...phone, viewport: { width: 750, height: 340 } }, async page => {
+        const player = page.locator('.passage:has(#hub) > .player')
+        await player.locator('.picture > *').waitFor()
+        expect((await player.evaluate(measureSteps)).flatMap(({ outside }) => outside)).toEqual([])
+        expect((await player.locator('.picture').boundingBox())!.height).toBeGreaterThan(200)
 
-      await player.locator('.now p').evaluate(caption => caption.append('x'.repeat(150)))
-      expect(await player.locator('.step-list').evaluate(list => list.scrollWidth - list.clientWidth)).toBe(0)
-    })
-  })
+        await player.locator('.now p').evaluate(caption => caption.append('x'.repeat(150)))
+        expect(await player.locator('.step-list').evaluate(list => list.scrollWidth - list.clientWidth)).toBe(0)
+      })
+    },
+  )
 
   it('shows the key step without JavaScript, and on request each caption below its own frame', async () => {
     await open(`${language}/read/#hub`, { javaScriptEnabled: false }, async page => {
@@ -275,7 +279,7 @@ describe.each(decksToTest)('the reading view in $language', ({ language }) => {
     ).toBe(true)
   })
 
-  it('prints one step of every figure and every answer, in at most 55 pages', async () => {
+  it('prints one step of every figure and every answer, in at most 55 pages', { tags: 'full' }, async () => {
     await open(`${language}/read/`, {}, async page => {
       expect((await readPdfText(await page.pdf({ format: 'A4' }))).length).toBeLessThanOrEqual(55)
 
@@ -287,7 +291,7 @@ describe.each(decksToTest)('the reading view in $language', ({ language }) => {
     })
   })
 
-  it.each(['light', 'dark'] as const)('has no axe violations in the %s scheme', async colorScheme => {
+  it.each(['light', 'dark'] as const)('has no axe violations in the %s scheme', { tags: 'full' }, async colorScheme => {
     expect(await open(`${language}/read/`, { colorScheme }, page => findAxeViolations(page, true))).toEqual([])
   })
 })

@@ -159,7 +159,7 @@ function rehearse(): void {
     await expectText(findCaption(audience), 'ReplicaSet controller')
   })
 
-  it('keeps the changes and a black screen when either window reloads', async () => {
+  it('keeps the changes and a black screen when either window reloads', { tags: 'full' }, async () => {
     await presenter.keyboard.press('.')
     for (const page of [audience, presenter]) {
       await reload(page)
@@ -237,7 +237,7 @@ function rehearse(): void {
     await expectReplicas(2)
   })
 
-  it('keeps the cluster after a step, and discards it with Esc', async () => {
+  it('keeps the cluster after a step, and discards it with Esc', { tags: 'full' }, async () => {
     await presenter.keyboard.press('PageDown')
     await expectStep(1)
     await presenter.keyboard.press('PageUp')
@@ -253,7 +253,7 @@ function rehearse(): void {
     await expectStep(0)
   })
 
-  it('leaves a window alone that is out of sync', async () => {
+  it('leaves a window alone that is out of sync', { tags: 'full' }, async () => {
     await goTo('14', WATCH)
     await setSyncMode(audience, 'Disable')
     await presenter.keyboard.press('Space')
@@ -298,7 +298,7 @@ describe('two browsers and the dev server', () => {
 
   rehearse()
 
-  it('holds the T key and a command while the slide loads', async () => {
+  it('holds the T key and a command while the slide loads', { tags: 'full' }, async () => {
     const release = await holdSlide(14)
     await presenter.reload({ waitUntil: 'commit' })
     await presenter.getByTitle('Go to next slide').waitFor({ timeout: PAGE_LOAD_TIMEOUT })

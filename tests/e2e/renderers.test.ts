@@ -44,7 +44,7 @@ describe('the prebuilt renderer', () => {
   })
 
   // This is the process's second deck, so it also fails if Slidev keeps using the first one's folder.
-  it('leaves a deck with a hand-written slide to Slidev', async () => {
+  it('leaves a deck with a hand-written slide to Slidev', { tags: 'full' }, async () => {
     await writeFile(join(folder, 'sum.slide.md'), '# The sum is {{ 20 + 22 }}\n')
     await writeFile(
       join(folder, 'own.md'),
@@ -58,7 +58,7 @@ describe('the prebuilt renderer', () => {
   })
 })
 
-it('prints a range with Slidev, without a blank page for the slides after it', async () => {
+it('prints a range with Slidev, without a blank page for the slides after it', { tags: 'full' }, async () => {
   const out = join(folder, 'range.pdf')
   await exportPdf({ entry, out, range: '2-3', forceSlidev: true })
 

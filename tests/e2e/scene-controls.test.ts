@@ -159,76 +159,88 @@ it('takes a write without triggering a shortcut, and leaves other commands to th
   await expect.poll(() => page.url()).toContain('clicks=1')
 })
 
-it('holds what is typed while the controls or the terminal load, and stops loading on Escape', async () => {
-  const page = await openPage(LAPTOP)
-  const hasShortcutActed = async () =>
-    /dark|black-screen|part-enlarged/.test((await page.locator('html').getAttribute('class')) ?? '')
+it(
+  'holds what is typed while the controls or the terminal load, and stops loading on Escape',
+  { tags: 'full' },
+  async () => {
+    const page = await openPage(LAPTOP)
+    const hasShortcutActed = async () =>
+      /dark|black-screen|part-enlarged/.test((await page.locator('html').getAttribute('class')) ?? '')
 
-  const releaseControls = await holdScript(page, 'SlideControls')
-  const releaseTerminal = await holdScript(page, 'LiveCluster')
-  await page.goto(`${server.url}en/#/watch`, { waitUntil: 'commit' })
-  await page.locator('#prerendered').waitFor({ state: 'detached' })
-  await findCaption(page).waitFor()
-  const url = page.url()
+    const releaseControls = await holdScript(page, 'SlideControls')
+    const releaseTerminal = await holdScript(page, 'LiveCluster')
+    await page.goto(`${server.url}en/#/watch`, { waitUntil: 'commit' })
+    await page.locator('#prerendered').waitFor({ state: 'detached' })
+    await findCaption(page).waitFor()
+    const url = page.url()
 
-  await page.keyboard.type('tkubectl label pod B a.b=dfgortzx')
-  await page.keyboard.press('Backspace')
-  await page.keyboard.type('\nkubectl lab')
-  expect(await findField(page).count()).toBe(0)
-  releaseControls()
-  await expectText(findPicture(page), 'a.b=dfgortz')
-  await page.keyboard.type('el')
-  expect(await findField(page).inputValue()).toBe('kubectl label')
+    await page.keyboard.type('tkubectl label pod B a.b=dfgortzx')
+    await page.keyboard.press('Backspace')
+    await page.keyboard.type('\nkubectl lab')
+    expect(await findField(page).count()).toBe(0)
+    releaseControls()
+    await expectText(findPicture(page), 'a.b=dfgortz')
+    await page.keyboard.type('el')
+    expect(await findField(page).inputValue()).toBe('kubectl label')
 
-  await findButton(page, 'Terminal').click()
-  await page.keyboard.press('Escape')
-  await page.locator('.control-panel').waitFor({ state: 'detached' })
-  await page.keyboard.press('t')
-  await findButton(page, 'Terminal').click()
-  await page.keyboard.type('kubectl get deploy web\nkubectl de')
-  releaseTerminal()
-  await expect
-    .poll(() => page.getByRole('log').textContent())
-    .toMatch(/^(?:(?!kubectl).)*kubectl get deploy web.*READY/s)
-  expect(await page.getByLabel('Command line').inputValue()).toBe('kubectl de')
+    await findButton(page, 'Terminal').click()
+    await page.keyboard.press('Escape')
+    await page.locator('.control-panel').waitFor({ state: 'detached' })
+    await page.keyboard.press('t')
+    await findButton(page, 'Terminal').click()
+    await page.keyboard.type('kubectl get deploy web\nkubectl de')
+    releaseTerminal()
+    await expect
+      .poll(() => page.getByRole('log').textContent())
+      .toMatch(/^(?:(?!kubectl).)*kubectl get deploy web.*READY/s)
+    expect(await page.getByLabel('Command line').inputValue()).toBe('kubectl de')
 
-  expect(await hasShortcutActed()).toBe(false)
-  expect(page.url()).toBe(url)
-})
+    expect(await hasShortcutActed()).toBe(false)
+    expect(page.url()).toBe(url)
+  },
+)
 
-it('keeps the pictures legible on a short phone, and links a step without a cluster to the terminal', async () => {
-  const page = await openPage({ ...PHONE, viewport: { width: 390, height: 664 } })
-  await page.goto(`${server.url}en/read/`)
+it(
+  'keeps the pictures legible on a short phone, and links a step without a cluster to the terminal',
+  { tags: 'full' },
+  async () => {
+    const page = await openPage({ ...PHONE, viewport: { width: 390, height: 664 } })
+    await page.goto(`${server.url}en/read/`)
 
-  for (const name of ['scheduler-decision', 'etcd-watch']) {
-    const player = page.locator(`.player[data-file^=${name}]`)
-    await player.scrollIntoViewIfNeeded()
-    await player.locator('.view-picture').waitFor()
-    expect((await player.locator('.picture').boundingBox())!.width, name).toBeGreaterThan(260)
-    expect(await player.locator('.try:visible').getAttribute('href')).toContain(`#${name}`)
-  }
-})
+    for (const name of ['scheduler-decision', 'etcd-watch']) {
+      const player = page.locator(`.player[data-file^=${name}]`)
+      await player.scrollIntoViewIfNeeded()
+      await player.locator('.view-picture').waitFor()
+      expect((await player.locator('.picture').boundingBox())!.width, name).toBeGreaterThan(260)
+      expect(await player.locator('.try:visible').getAttribute('href')).toContain(`#${name}`)
+    }
+  },
+)
 
-it('opens both pictures at their first step on a phone, and fits them on the screen with their controls', async () => {
-  const page = await openPage({ ...PHONE, viewport: { width: 390, height: 664 } })
-  await page.goto(`${server.url}en/read/`)
+it(
+  'opens both pictures at their first step on a phone, and fits them on the screen with their controls',
+  { tags: 'full' },
+  async () => {
+    const page = await openPage({ ...PHONE, viewport: { width: 390, height: 664 } })
+    await page.goto(`${server.url}en/read/`)
 
-  for (const name of ['scheduler-decision', 'etcd-watch']) {
-    const player = page.locator(`.player[data-file^=${name}]`)
-    await player.scrollIntoViewIfNeeded()
-    await player.locator('.view-picture').waitFor()
-    expect(await player.locator('.position').textContent(), name).toMatch(/^1\s/)
+    for (const name of ['scheduler-decision', 'etcd-watch']) {
+      const player = page.locator(`.player[data-file^=${name}]`)
+      await player.scrollIntoViewIfNeeded()
+      await player.locator('.view-picture').waitFor()
+      expect(await player.locator('.position').textContent(), name).toMatch(/^1\s/)
 
-    await player.locator('.stage').evaluate(stage => stage.scrollIntoView({ behavior: 'instant' }))
-    await findButton(player, 'Add a replica').tap()
-    await expect.poll(() => player.locator('.position').textContent()).not.toMatch(/^1\s/)
+      await player.locator('.stage').evaluate(stage => stage.scrollIntoView({ behavior: 'instant' }))
+      await findButton(player, 'Add a replica').tap()
+      await expect.poll(() => player.locator('.position').textContent()).not.toMatch(/^1\s/)
 
-    const picture = (await player.locator('.picture').boundingBox())!
-    const controls = (await player.locator('.scene-controls').boundingBox())!
-    expect(picture.y, name).toBeGreaterThan(0)
-    expect(controls.y + controls.height, name).toBeLessThan(664)
-  }
-})
+      const picture = (await player.locator('.picture').boundingBox())!
+      const controls = (await player.locator('.scene-controls').boundingBox())!
+      expect(picture.y, name).toBeGreaterThan(0)
+      expect(controls.y + controls.height, name).toBeLessThan(664)
+    }
+  },
+)
 
 it('keeps the button clear of a long title', async () => {
   const page = await openPage(LAPTOP)

@@ -182,7 +182,7 @@ describe('a scene on a slide', () => {
     await context.close()
   })
 
-  it('is static in the overview', async () => {
+  it('is static in the overview', { tags: 'full' }, async () => {
     const page = await open('/3', 'no-preference')
     await expect.poll(() => readStep(page)).toBe(0)
     await page.keyboard.press('o')
@@ -223,7 +223,7 @@ describe('a scene on a slide', () => {
     await page.close()
   })
 
-  it('exports a page per step on request', async () => {
+  it('exports a page per step on request', { tags: 'full' }, async () => {
     const clicks = join(folder, 'clicks.pdf')
     const captions = await getSceneCaptions('scheduler-decision', undefined, 'en')
     const pages = await exportPdf({ entry: sceneDeck, out: clicks, withClicks: true, site })

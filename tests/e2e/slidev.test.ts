@@ -73,7 +73,7 @@ describe('the standard Slidev commands', () => {
       expect((await readFile(join(folder, 'dist', file), 'utf8')).includes(checksum!), file).toBe(false)
   })
 
-  it('slidev export writes a PDF with the installed browser', async () => {
+  it('slidev export writes a PDF with the installed browser', { tags: 'full' }, async () => {
     const output = join(folder, 'slides.pdf')
     await runCommand('slidev', ['export', shortDeck, '--output', output])
     const { pages } = await readPdf(await readFile(output))
@@ -82,7 +82,7 @@ describe('the standard Slidev commands', () => {
     expect(pages.length).toBeGreaterThanOrEqual(slides.length)
   })
 
-  it('slidev export prints only the slides in --range, also with an outline', async () => {
+  it('slidev export prints only the slides in --range, also with an outline', { tags: 'full' }, async () => {
     const output = join(folder, 'range.pdf')
     await runCommand('slidev', ['export', shortDeck, '--range', '1,4', '--with-toc', '--output', output])
     const { pages } = await readPdf(await readFile(output))
@@ -91,46 +91,50 @@ describe('the standard Slidev commands', () => {
     expect(pages[1]).toContain(slides[3]!.title)
   })
 
-  it('slidev shows edited headings in Go to, but neither the checksums nor the side editor', async () => {
-    const path = join(projectRoot, shortDeck)
-    const deck = await createShortDeck()
-    onTestFinished(() => writeFile(path, deck))
-    const saved = `${deck.replace('editor: false', 'editor: true').replace(/^# The life.*/m, '# Orchard')}\n# Meadow\n`
-    await writeFile(path, saved)
+  it(
+    'slidev shows edited headings in Go to, but neither the checksums nor the side editor',
+    { tags: 'full' },
+    async () => {
+      const path = join(projectRoot, shortDeck)
+      const deck = await createShortDeck()
+      onTestFinished(() => writeFile(path, deck))
+      const saved = `${deck.replace('editor: false', 'editor: true').replace(/^# The life.*/m, '# Orchard')}\n# Meadow\n`
+      await writeFile(path, saved)
 
-    const { url, output, end } = await startTalk('slidev', [shortDeck, '--port', `${await findFreePort()}`])
-    const browser = await launchBrowser()
-    try {
-      const page = await browser.newPage()
-      page.setDefaultNavigationTimeout(PAGE_LOAD_TIMEOUT)
-      await page.goto(`${url}presenter/4`)
-      await waitForSlide(page)
-      await page.getByText('The official overview is the best place to start').waitFor()
-      expect(await page.content()).not.toMatch(/checksums|hidden:[\w+/]{6}:/)
-      expect(await page.getByTitle('Show editor').count()).toBe(0)
-      expect(output()).toContain('"editor: true" is ignored')
+      const { url, output, end } = await startTalk('slidev', [shortDeck, '--port', `${await findFreePort()}`])
+      const browser = await launchBrowser()
+      try {
+        const page = await browser.newPage()
+        page.setDefaultNavigationTimeout(PAGE_LOAD_TIMEOUT)
+        await page.goto(`${url}presenter/4`)
+        await waitForSlide(page)
+        await page.getByText('The official overview is the best place to start').waitFor()
+        expect(await page.content()).not.toMatch(/checksums|hidden:[\w+/]{6}:/)
+        expect(await page.getByTitle('Show editor').count()).toBe(0)
+        expect(output()).toContain('"editor: true" is ignored')
 
-      await page.goto(`${url}5`)
-      await waitForSlide(page)
-      expect(await page.locator('#slide-content h1:visible').textContent()).toBe('Meadow')
-      await expect.poll(() => searchGoTo(page, 'Orchard')).toContain('Orchard')
+        await page.goto(`${url}5`)
+        await waitForSlide(page)
+        expect(await page.locator('#slide-content h1:visible').textContent()).toBe('Meadow')
+        await expect.poll(() => searchGoTo(page, 'Orchard')).toContain('Orchard')
 
-      // The cover's title is the deck's too, so the page reloads, and would lose a key.
-      await Promise.all([page.waitForEvent('load'), writeFile(path, saved.replace('# Orchard', '# Vineyard'))])
-      await waitForSlide(page)
-      await expect.poll(() => searchGoTo(page, 'Vineyard')).toContain('Vineyard')
-    } finally {
-      await browser.close()
-      await end()
-    }
-  })
+        // The cover's title is the deck's too, so the page reloads, and would lose a key.
+        await Promise.all([page.waitForEvent('load'), writeFile(path, saved.replace('# Orchard', '# Vineyard'))])
+        await waitForSlide(page)
+        await expect.poll(() => searchGoTo(page, 'Vineyard')).toContain('Vineyard')
+      } finally {
+        await browser.close()
+        await end()
+      }
+    },
+  )
 
   it.each(
     sampleCases<[string, string[]]>([
       ['node', ['packages/cli/src/podium.ts', 'present', '--no-open']],
       ['slidev', ['slides.md']],
     ]),
-  )('%s serves the deck, and presenter mode follows a clicker', async (program, args) => {
+  )('%s serves the deck, and presenter mode follows a clicker', { tags: 'full' }, async (program, args) => {
     const { child, url, end } = await startTalk(program, [...args, '--port', `${await findFreePort()}`])
     const browser = await launchBrowser()
     try {

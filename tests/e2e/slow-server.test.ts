@@ -1,3 +1,4 @@
+// @module-tag full
 /** What a presenter sees while the dev server is slow to answer, as it is after a restart. */
 import type { Browser, Page, Route } from 'playwright-chromium'
 import type { PresentedArticle } from './present-article.ts'

@@ -1,3 +1,4 @@
+// @module-tag full
 import type { Canvas } from '@napi-rs/canvas'
 import type { Browser, Page } from 'playwright-core'
 import { Buffer } from 'node:buffer'

@@ -63,7 +63,7 @@ async function labelPod(frame: Frame): Promise<void> {
   await frame.locator('.view-picture:visible', { hasText: 'version=1' }).waitFor()
 }
 
-describe('in a frame on another site, with storage that throws', () => {
+describe('in a frame on another site, with storage that throws', { tags: 'full' }, () => {
   it('runs the slides, the watch and dark mode', async () => {
     const frame = await openFrame(`${site.url}en/#/watch`)
     await waitForSlidev(frame)

@@ -1,3 +1,4 @@
+// @module-tag full
 import type { Page } from 'playwright-chromium'
 import { copyFile, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'

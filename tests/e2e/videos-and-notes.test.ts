@@ -1,3 +1,4 @@
+// @module-tag full
 import type { Browser, BrowserContextOptions, Page } from 'playwright-chromium'
 import { copyFile, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'

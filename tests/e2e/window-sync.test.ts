@@ -87,7 +87,7 @@ describe('a presenter and an audience window in different browsers', () => {
     await talk?.end()
   })
 
-  it('keeps the screen black when either window reloads', async () => {
+  it('keeps the screen black when either window reloads', { tags: 'full' }, async () => {
     await presenter.keyboard.press('b')
     await expect.poll(() => isBlack(audience)).toBe(true)
     await reload(audience)
@@ -125,7 +125,7 @@ describe('a presenter and an audience window in different browsers', () => {
     await expect.poll(() => findPrompt(audience).inputValue()).toBe('')
   })
 
-  it('keeps the cluster running when a slide is added before it', async () => {
+  it('keeps the cluster running when a slide is added before it', { tags: 'full' }, async () => {
     await talk.save(createArticle('## Added\n\nOne more slide.\n\n'))
     for (const page of [presenter, audience]) await waitForSlideCount(page, 6)
     for (const page of [presenter, audience]) await expect.poll(() => readPosition(page)).toBe('4.0')
@@ -141,7 +141,7 @@ describe('a presenter and an audience window in different browsers', () => {
     await expectReady(4)
   })
 
-  it('leaves interactive mode and takes one step with the clicker', async () => {
+  it('leaves interactive mode and takes one step with the clicker', { tags: 'full' }, async () => {
     for (const [key, position] of [
       ['PageDown', '4.1'],
       ['PageUp', '4.0'],
@@ -156,7 +156,7 @@ describe('a presenter and an audience window in different browsers', () => {
     }
   })
 
-  it('ends interactive mode when the presenter changes the slide', async () => {
+  it('ends interactive mode when the presenter changes the slide', { tags: 'full' }, async () => {
     await presenter.getByTitle('Go to previous slide').click()
     await expect.poll(() => readPosition(audience)).toBe('3.0')
     await presenter.getByTitle('Go to next slide').click()
@@ -164,41 +164,49 @@ describe('a presenter and an audience window in different browsers', () => {
     for (const page of [presenter, audience]) expect(await page.locator('.live-cluster').count()).toBe(0)
   })
 
-  it('opens the cluster paused in both windows, and has the same picture after a reload', async () => {
-    const windows = [presenter, audience]
-    await presenter.keyboard.press('t')
-    for (const page of windows) await page.getByText('Paused. Press ▶ to continue.').waitFor()
+  it(
+    'opens the cluster paused in both windows, and has the same picture after a reload',
+    { tags: 'full' },
+    async () => {
+      const windows = [presenter, audience]
+      await presenter.keyboard.press('t')
+      for (const page of windows) await page.getByText('Paused. Press ▶ to continue.').waitFor()
 
-    await scaleTo(1)
-    await presenter.getByRole('button', { name: 'Pause the simulation' }).click()
-    await audience.getByRole('button', { name: 'Resume the simulation' }).waitFor()
-    await reload(presenter)
-    await presenter.locator('.live-cluster[data-ready]').waitFor()
+      await scaleTo(1)
+      await presenter.getByRole('button', { name: 'Pause the simulation' }).click()
+      await audience.getByRole('button', { name: 'Resume the simulation' }).waitFor()
+      await reload(presenter)
+      await presenter.locator('.live-cluster[data-ready]').waitFor()
 
-    const readPicture = async (page: Page) =>
-      (await page.locator('.live-cluster [data-part]:not([data-away])').allTextContents()).sort()
-    const picture = await readPicture(audience)
-    await expect.poll(() => readPicture(presenter)).toEqual(picture)
-    await presenter.keyboard.press('Escape')
-  })
+      const readPicture = async (page: Page) =>
+        (await page.locator('.live-cluster [data-part]:not([data-away])').allTextContents()).sort()
+      const picture = await readPicture(audience)
+      await expect.poll(() => readPicture(presenter)).toEqual(picture)
+      await presenter.keyboard.press('Escape')
+    },
+  )
 
-  it('goes to the slide in a typed presenter URL, but not to the first one for /presenter/', async () => {
-    async function expectPosition(position: string): Promise<void> {
-      await waitForSlide(presenter)
-      for (const page of [presenter, audience]) await expect.poll(() => readPosition(page)).toBe(position)
-    }
+  it(
+    'goes to the slide in a typed presenter URL, but not to the first one for /presenter/',
+    { tags: 'full' },
+    async () => {
+      async function expectPosition(position: string): Promise<void> {
+        await waitForSlide(presenter)
+        for (const page of [presenter, audience]) await expect.poll(() => readPosition(page)).toBe(position)
+      }
 
-    await presenter.goto(talk.address('presenter/2'))
-    await expectPosition('2.0')
-    await presenter.goto(talk.address('presenter/'))
-    await expectPosition('2.0')
-    await presenter.goto(new URL('/presenter/a-node-is-lost?clicks=1', presenter.url()).href)
-    await expect.poll(() => audience.url()).toContain('/a-node-is-lost?clicks=1')
+      await presenter.goto(talk.address('presenter/2'))
+      await expectPosition('2.0')
+      await presenter.goto(talk.address('presenter/'))
+      await expectPosition('2.0')
+      await presenter.goto(new URL('/presenter/a-node-is-lost?clicks=1', presenter.url()).href)
+      await expect.poll(() => audience.url()).toContain('/a-node-is-lost?clicks=1')
 
-    const position = await getPosition(audience)
-    await reload(presenter)
-    await expectPosition(position)
-  })
+      const position = await getPosition(audience)
+      await reload(presenter)
+      await expectPosition(position)
+    },
+  )
 
   it('sends the audience no speaker notes with these messages', async () => {
     expect(await presenter.locator('body').textContent()).toContain(NOTE)
@@ -208,7 +216,7 @@ describe('a presenter and an audience window in different browsers', () => {
   })
 })
 
-describe('two windows of one browser on a static site', () => {
+describe('two windows of one browser on a static site', { tags: 'full' }, () => {
   it('shares zoom and the black screen, also with a window that reloads or opens late', async () => {
     const site = await serveFolder(await getSceneSite())
     onTestFinished(() => site.close())

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Each image is blue where it is public, and red where a crop or a shape hides it. */
 import type { FoundImage } from '#compiler'
 import { Buffer } from 'node:buffer'

@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag full
 /** A scene block, a watch and a lab give the same commands the same meaning. */
 import type { ClusterState } from '#live/records'
 import * as fc from 'fast-check'

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** What a clone hid in an earlier release stays hidden, although Podium has moved, split and reworded sections. */
 import { parseSync } from '@slidev/parser'
 import { describe, expect, it } from 'vitest'

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** A stored slides.md, edited on a slide whose picture has other steps today, under the same tag. */
 import { join } from 'node:path'
 import { parseSync } from '@slidev/parser'

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** A stored slides.md, edited on a slide whose picture Podium has since redrawn. */
 import { join } from 'node:path'
 import { parseSync } from '@slidev/parser'

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { resolveProjectPath } from '#base/paths'
@@ -28,4 +28,20 @@ it('runs every part on a schedule', () => {
   const { on, jobs } = parse(readFileSync(resolveProjectPath('.github/workflows/full.yml'), 'utf8'))
   expect(on.schedule).toHaveLength(1)
   expect(jobs.test.strategy.matrix.part).toEqual(parts)
+})
+
+it('tells contributors which parts to run for each package', () => {
+  const section = /### Choose the parts for a change\n([^#]+)/.exec(
+    readFileSync(resolveProjectPath('CONTRIBUTING.md'), 'utf8'),
+  )![1]!
+  const rows = section.split('\n').filter(line => line.startsWith('| `'))
+
+  for (const name of readdirSync(resolveProjectPath('packages'))) {
+    const row = rows.find(line => line.includes(`\`packages/${name}\``))
+    expect(row, name).toBeDefined()
+
+    // Its own tests are the least that a change needs.
+    const ownParts = parts.filter(part => TEST_PARTS[part]!.some(prefix => prefix.startsWith(`packages/${name}/`)))
+    for (const part of ownParts) expect(row!.split('|')[2], name).toContain(`\`${part}\``)
+  }
 })

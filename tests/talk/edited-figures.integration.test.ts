@@ -48,14 +48,18 @@ function renderOutputs(prepared: DeckReading): Record<string, string> {
   }
 }
 
-it.each(config.decks)('changes nothing in $language if no figure is edited', { timeout: TIMEOUT }, async deck => {
-  const text = removeParts(readFileSync(resolveProjectPath(deck.output), 'utf8'))
-  const original = await prepare(text, deck)
-  const merged = await prepare(text.replace('---\n', '---\n# Parts: edited;.\n'), deck)
+it.each(config.decks)(
+  'changes nothing in $language if no figure is edited',
+  { tags: 'full', timeout: TIMEOUT },
+  async deck => {
+    const text = removeParts(readFileSync(resolveProjectPath(deck.output), 'utf8'))
+    const original = await prepare(text, deck)
+    const merged = await prepare(text.replace('---\n', '---\n# Parts: edited;.\n'), deck)
 
-  expect(merged.reading).toEqual(original.reading)
-  expect(merged.context.pictures).toEqual(original.context.pictures)
-})
+    expect(merged.reading).toEqual(original.reading)
+    expect(merged.context.pictures).toEqual(original.context.pictures)
+  },
+)
 
 describe('edited figures', () => {
   const trafficPaths = readFileSync(resolveProjectPath('talk/diagrams/traffic-paths.en.mmd'), 'utf8')

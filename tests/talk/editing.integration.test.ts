@@ -1,3 +1,4 @@
+// @module-tag full
 /** The edits in docs/contributing/editing-the-talk.md, made in a copy of the repository. */
 import { spawnSync } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'

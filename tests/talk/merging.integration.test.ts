@@ -1,3 +1,4 @@
+// @module-tag full
 /** Saves of slides.md and of the article, as `npm start` sees them. */
 import { spawnSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'

@@ -1,3 +1,4 @@
+// @module-tag full
 import type { View } from '../../packages/client/src/site/page-state.ts'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { resolveProjectPath } from '#base/paths'

@@ -27,7 +27,7 @@ it.each(['deck', 'export'])('%s --download-images makes the article pass --check
   expect(listPaths()).toEqual(['/frog'])
 })
 
-it('builds a cached lesson again when its copy is deleted', async () => {
+it('builds a cached lesson again when its copy is deleted', { tags: 'full' }, async () => {
   const { origin } = await serveImages()
   const folder = createProject({
     'lessons/index.md': '---\nlessons: [frogs.md]\n---\n',

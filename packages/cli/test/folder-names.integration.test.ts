@@ -48,15 +48,19 @@ it.runIf(isPosix)('doesn’t start a server that can’t serve its temporary fol
   expect(stderr).toMatch(/^.* can't load files from a path with # in it\. Rename "C#"\n$/)
 })
 
-it('builds and exports an article with #, % and an apostrophe in its path, and keeps its name', () => {
-  const folder = join(createProject({ "C# talks/C#'s100%.md": ARTICLE }), 'C# talks')
+it(
+  'builds and exports an article with #, % and an apostrophe in its path, and keeps its name',
+  { tags: 'full' },
+  () => {
+    const folder = join(createProject({ "C# talks/C#'s100%.md": ARTICLE }), 'C# talks')
 
-  expect(runPodium("export C#'s100%.md", folder).status).toBe(0)
-  expect(runPodium("build C#'s100%.md", folder).status).toBe(0)
+    expect(runPodium("export C#'s100%.md", folder).status).toBe(0)
+    expect(runPodium("build C#'s100%.md", folder).status).toBe(0)
 
-  expect(readdirSync(folder).sort()).toEqual(["C#'s100%-site", "C#'s100%.md", "C#'s100%.pdf"])
-  expect(existsSync(join(folder, "C#'s100%-site/slides.pdf"))).toBe(true)
-})
+    expect(readdirSync(folder).sort()).toEqual(["C#'s100%-site", "C#'s100%.md", "C#'s100%.pdf"])
+    expect(existsSync(join(folder, "C#'s100%-site/slides.pdf"))).toBe(true)
+  },
+)
 
 it.each(['present talk.md --no-open', 'export talk.md'])('names a # in the path of a component for %s', command => {
   const project = createProject({

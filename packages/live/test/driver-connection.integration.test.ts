@@ -110,6 +110,7 @@ it('skips to the next change: a stopped node is NotReady after about 40 s, and i
 
 it.skipIf(spawnSync(KUBECTL_PATH, ['version', '--client']).status !== 0)(
   'tells kubectl which slides to open while no scene is interactive (needs kubectl)',
+  { tags: 'full' },
   async () => {
     const folder = mkdtempSync(join(tmpdir(), 'podium-slides-'))
     const kubeconfig = join(folder, 'config')

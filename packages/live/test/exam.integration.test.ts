@@ -1,3 +1,4 @@
+// @module-tag full
 import type { ExamResult } from './exam-session.ts'
 import { readFileSync } from 'node:fs'
 import { beforeAll, expect, it } from 'vitest'

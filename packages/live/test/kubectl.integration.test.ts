@@ -162,44 +162,48 @@ describe('help in the built-in kubectl', () => {
   })
 })
 
-describe.skipIf(!hasKubectl)('a real kubectl and the built-in one on the same cluster (needs kubectl 1.34)', () => {
-  it('print identical output at the same moment', async () => {
-    const pairs: [page: CommandResult, real: CommandResult][] = []
-    const compareRead = async (printed: CommandResult, cluster: Simulation) => {
-      if (!RE_READ.test(printed.line)) return
-      const { api, stop } = createOnDemandApi(cluster, connect(cluster))
-      pairs.push([await runBuiltinKubectl(api, printed), printed])
-      stop()
-    }
-    const outputs = await runSessionWithKubectl(compareRead)
-    expect(pairs.length).toBeGreaterThan(40)
-    expect(pairs.map(([page]) => page)).toEqual(pairs.map(([, real]) => real))
-    expect(outputs.map(normalizeResult), 'packages/live/test/record-kubectl.ts records them again').toEqual(
-      recorded.map(normalizeResult),
-    )
-  }, 300_000)
-
-  it.each([
-    ['auth can-i delete pods --as alice', '', /^no$/m],
-    ['get things', '', /^error: the server doesn't have a resource type "things"$/m],
-    [
-      'apply -f -',
-      'apiVersion: apps/v1\nkind: Deployment\nmetadata: { name: web }\nspec: { replicsa: 3 }\n',
-      /strict decoding error: unknown field "spec.replicsa"/,
-    ],
-  ])(
-    'serves %s to a real kubectl',
-    async (line, input, answer) => {
-      const served = await serveCluster(createTestCluster(), { clock: onDemandClock })
-      const kubectl = createKubectlRunner(served)
-      try {
-        const { output, errors } = await kubectl.run({ line, input })
-        expect(output + errors).toMatch(answer)
-      } finally {
-        kubectl.close()
-        await served.close()
+describe.skipIf(!hasKubectl)(
+  'a real kubectl and the built-in one on the same cluster (needs kubectl 1.34)',
+  { tags: 'full' },
+  () => {
+    it('print identical output at the same moment', async () => {
+      const pairs: [page: CommandResult, real: CommandResult][] = []
+      const compareRead = async (printed: CommandResult, cluster: Simulation) => {
+        if (!RE_READ.test(printed.line)) return
+        const { api, stop } = createOnDemandApi(cluster, connect(cluster))
+        pairs.push([await runBuiltinKubectl(api, printed), printed])
+        stop()
       }
-    },
-    60_000,
-  )
-})
+      const outputs = await runSessionWithKubectl(compareRead)
+      expect(pairs.length).toBeGreaterThan(40)
+      expect(pairs.map(([page]) => page)).toEqual(pairs.map(([, real]) => real))
+      expect(outputs.map(normalizeResult), 'packages/live/test/record-kubectl.ts records them again').toEqual(
+        recorded.map(normalizeResult),
+      )
+    }, 300_000)
+
+    it.each([
+      ['auth can-i delete pods --as alice', '', /^no$/m],
+      ['get things', '', /^error: the server doesn't have a resource type "things"$/m],
+      [
+        'apply -f -',
+        'apiVersion: apps/v1\nkind: Deployment\nmetadata: { name: web }\nspec: { replicsa: 3 }\n',
+        /strict decoding error: unknown field "spec.replicsa"/,
+      ],
+    ])(
+      'serves %s to a real kubectl',
+      async (line, input, answer) => {
+        const served = await serveCluster(createTestCluster(), { clock: onDemandClock })
+        const kubectl = createKubectlRunner(served)
+        try {
+          const { output, errors } = await kubectl.run({ line, input })
+          expect(output + errors).toMatch(answer)
+        } finally {
+          kubectl.close()
+          await served.close()
+        }
+      },
+      60_000,
+    )
+  },
+)

@@ -1,3 +1,4 @@
+// @module-tag full
 /** Streaming commands of a real kubectl: port-forward, cp, exec and attach. */
 import { Buffer } from 'node:buffer'
 import { spawn } from 'node:child_process'

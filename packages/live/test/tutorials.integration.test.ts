@@ -1,3 +1,4 @@
+// @module-tag full
 /** Runs public tutorials with a real kubectl and checks the output that they describe. */
 import { expect, it } from 'vitest'
 import { sampleCases } from '../../compiler/test/sweep.ts'

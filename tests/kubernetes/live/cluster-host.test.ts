@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag full
 import type {
   HostRequest,
   LiveView,

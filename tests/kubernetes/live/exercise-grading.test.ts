@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag full
 import type { Simulation } from '#cluster/simulation'
 import type { Exercise } from '#compiler/exercises'
 import { beforeAll, describe, expect, it } from 'vitest'

@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag full
 import type { Exercise } from '#compiler/exercises'
 import type { HostRequest, LiveView, RequestName, RequestPayload } from '../../../packages/live/src/ui/protocol.ts'
 import { gzipSync } from 'node:zlib'

@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag full
 import type { Scene } from '../../../packages/scenes/src/frames/scene.ts'
 import { expect, it } from 'vitest'
 import { deserializeSimulation } from '#cluster/checkpoint'

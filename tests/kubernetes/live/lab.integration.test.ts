@@ -186,6 +186,7 @@ describe('the lab', () => {
 
   it.skipIf(!hasKubectl)(
     'matches the output of a real kubectl, except for ages (needs kubectl 1.34)',
+    { tags: 'full' },
     async () => {
       const cluster = startMinikubeCluster()
       const served = await serveCluster(cluster, { clock: onDemandClock })

@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag full
 import type { HostRequest, RequestName, RequestPayload } from '../../../packages/live/src/ui/protocol.ts'
 import type { Scene } from '../../../packages/scenes/src/frames/scene.ts'
 import { gzipSync } from 'node:zlib'

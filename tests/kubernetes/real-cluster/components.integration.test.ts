@@ -1,3 +1,4 @@
+// @module-tag full
 import type { Pod } from '#cluster/objects'
 import type { GateCase } from '../../../packages/cluster/test/apiserver/scheduling-gate-cases.ts'
 import type { RealControlPlane } from './real-control-plane.ts'

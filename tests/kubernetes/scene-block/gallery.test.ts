@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag full
 /** Plays and draws the blocks of the guide's gallery. */
 import type { SceneScript } from '#compiler'
 import type { StepDrawing } from '../../../packages/scenes/src/draw/drawing-pieces.ts'

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest'
 import { playScene } from '../../../packages/scenes/src/frames/play.ts'
 import { allScenes, sceneVariants } from './all-scenes.ts'

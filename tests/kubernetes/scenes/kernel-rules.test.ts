@@ -1,3 +1,4 @@
+// @module-tag slow
 import type { ServiceRulesChart } from '../../../packages/scenes/src/frames/chart-types.ts'
 import type { SceneFrame } from '../../../packages/scenes/src/frames/frame.ts'
 import { expect, it } from 'vitest'

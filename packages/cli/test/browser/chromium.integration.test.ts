@@ -50,7 +50,7 @@ beforeEach(async () => {
 })
 afterEach(() => rm(folder, { recursive: true }))
 
-describe.skipIf(process.platform === 'win32')('finding a browser (needs Linux or macOS)', () => {
+describe.skipIf(process.platform === 'win32')('finding a browser (needs Linux or macOS)', { tags: 'full' }, () => {
   it('prefers PODIUM_CHROMIUM', async () => {
     await writeExecutable('chromium', 0)
     const mine = await writeExecutable('my-browser', 0)

@@ -65,7 +65,7 @@ it('renders diagrams, reports the line of a broken one, and removes external lin
   expect(svgs[0]).toMatch(/foreign-diagram[\s\S]*>Animal<[\s\S]*>\+int age</)
 })
 
-it("uses Mermaid's drawing for unrecognised syntax, and warns about what it leaves out", async () => {
+it("uses Mermaid's drawing for unrecognised syntax, and warns about what it leaves out", { tags: 'full' }, async () => {
   const styled = `${flowchart}\n  style fix opacity:0.5\n  click fix "https://elsewhere.example/"`
   const withImage = `flowchart LR\n  a["<img src='https://elsewhere.example/a.png'> Logo"]`
   const requests = [styled, `${styled}\n  %% step ask`, withImage].map(source => ({ source, line: 10 }))
@@ -92,7 +92,7 @@ async function renderArticle(file: string, ...sections: string[]): Promise<strin
 }
 const fence = (code: string): string => `\`\`\`mermaid\n${code}\n\`\`\``
 
-it("draws classes, grids and an outline's subtitles and highlight", async () => {
+it("draws classes, grids and an outline's subtitles and highlight", { tags: 'full' }, async () => {
   const retry = "sequenceDiagram\n  A--xB: It's lost\n  rect rgba(0,0,255,0.1)\n  A->>B: Again\n  end"
   const sources = [
     'flowchart LR\n  a[Cache<br>in memory]:::good --> b["x < 5"]:::optional',
@@ -112,7 +112,7 @@ it("draws classes, grids and an outline's subtitles and highlight", async () => 
   expect((await renderArticle('a.md', fence(retry)))[0]).toContain('foreign-diagram')
 })
 
-it('shares a layout only between diagrams whose nodes keep their order', async () => {
+it('shares a layout only between diagrams whose nodes keep their order', { tags: 'full' }, async () => {
   const tree = 'flowchart TB\n  4 --> 2 & 5\n  2 --> 1 & 3'
   const rotated = 'flowchart TB\n  2 --> 1 & 4\n  4 --> 3 & 5'
   const mirrored = 'flowchart TB\n  4 --> 5 & 2\n  2 --> 3 & 1'

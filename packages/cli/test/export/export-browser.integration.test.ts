@@ -82,7 +82,7 @@ describe.runIf(process.platform === 'linux')("an article's export", { timeout: 3
     expect(requests).toEqual([])
   })
 
-  it("leaves a diagram's later steps out of a page's text", async () => {
+  it("leaves a diagram's later steps out of a page's text", { tags: 'full' }, async () => {
     const diagram = 'flowchart LR\n  Egg --> Tadpole --> Frog\n  %% clicks'
     const folder = createProject({ 'talk.md': `# Ponds\n\n## Growth\n\n\`\`\`mermaid\n${diagram}\n\`\`\`\n` })
     expect(runPodium('export talk.md --with-clicks', folder).status).toBe(0)
@@ -91,7 +91,7 @@ describe.runIf(process.platform === 'linux')("an article's export", { timeout: 3
     expect(pages.filter(page => page.includes('Egg')).map(page => page.includes('Frog'))).toEqual([false, true])
   })
 
-  it('prints no warning without the optional canvas', async () => {
+  it('prints no warning without the optional canvas', { tags: 'full' }, async () => {
     const preload = `
       const { dlopen } = process
       process.dlopen = (module, path) => dlopen(module, path.replace('canvas', 'missing'))`
@@ -109,7 +109,7 @@ describe.runIf(process.platform === 'linux')("an article's export", { timeout: 3
     await run.expectNoLeftovers()
   })
 
-  it('uses the same browser if the deck needs Slidev', { tags: ['slow'] }, async () => {
+  it('uses the same browser if the deck needs Slidev', { tags: 'full', tags: ['slow'] }, async () => {
     const run = startExport({ env: { PODIUM_RENDERER: 'slidev' } })
     expect(await run.result).toMatchObject({ status: 0, hasPdf: true })
     expect(run.listLaunches()).toHaveLength(1)

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { symlinkSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { describe, expect, it, vi } from 'vitest'

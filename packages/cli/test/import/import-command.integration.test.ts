@@ -86,7 +86,7 @@ describe('podium import', () => {
     expect(slides).toMatch(/images\/image-1-\w+\.png/)
   })
 
-  it('splits a result of over 1 MB', async () => {
+  it('splits a result of over 1 MB', { tags: 'full' }, async () => {
     const chapters = ['One', 'Two', 'Three'].map(name => `## ${name}\n\n${`${'word '.repeat(800)}\n\n`.repeat(100)}`)
     const folder = createProject({ 'a.ipynb': createLesson(`# Book\n\n${chapters.join('')}`) })
 

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest'
 import { ARTICLE, compileFile } from '../../../compiler/test/helpers/outline-fixtures.ts'
 import {

@@ -122,7 +122,7 @@ it("stops the command's children on Ctrl-C", async () => {
   expect(code).toBe(130)
 })
 
-it("plays the prompt's animations, and sends back their errors and captions", () => {
+it("plays the prompt's animations, and sends back their errors and captions", { tags: 'full' }, () => {
   const article = { 'builds.md': FILES['builds.md'].replace('Faster builds', 'Builds on Kubernetes') }
   const { stdout: prompt } = runPodium('outline builds.md --prompt', createProject({ ...FILES, ...article }))
   const examples = prompt.match(/^<!-- slide: scene .*|^```scene[^`]*```/gm)!

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** An outline's reading view, handout and search index: what they show, and their part of the privacy matrix. */
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'

@@ -50,6 +50,7 @@ function describeEvent({ type, name, revision }: PrintedEvent, changes: readonly
 
 it.skipIf(!hasKubectl).each(['label', 'kubelets', 'long'] as const)(
   'shows the events that a real kubectl prints: %s',
+  { tags: 'full' },
   async name => {
     const input = readWatchInput(OWN_WATCHES[name])!
     const recording = await recordWrites(input)

@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag full
 /** The names, columns and cards of a watch's objects. */
 import { expect, it } from 'vitest'
 import { readMessages } from '#client/catalogs'

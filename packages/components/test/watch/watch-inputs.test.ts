@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag full
 import type { Scene } from '#scenes/input'
 import { describe, expect, it } from 'vitest'
 import { readMessages } from '#client/catalogs'

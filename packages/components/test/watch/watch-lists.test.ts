@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag full
 /** What a watcher knows: its list and its count, and how it recovers from 410 Gone. */
 import type { StepDrawing } from '#scenes/shapes'
 import { describe, expect, it } from 'vitest'

@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag full
 import type { WatchPanelsChart } from '#scenes/frames'
 import { expect, it } from 'vitest'
 import { prepareAndPlay } from '#scenes/play'

@@ -1,3 +1,4 @@
+// @module-tag full
 /**
  * Compares Word imports with pandoc's test suite (`test/docx/`): words, list numbers and table cells, in order.
  * Set PODIUM_DOCX_CORPUS to a folder with pairs of NAME.docx and NAME.native. pandoc parses both sides.

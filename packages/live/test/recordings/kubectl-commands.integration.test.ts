@@ -1,3 +1,4 @@
+// @module-tag full
 import type { Unstructured } from '#cluster/apiserver'
 import type { ReplayCluster } from '../../../cluster/test/recordings/cluster/control-plane.ts'
 import type { ClusterRecording, RecordedCommand } from '../../../cluster/test/recordings/cluster/recording.ts'

@@ -1,3 +1,4 @@
+// @module-tag full
 /**
  * Replays command lines with a real kubectl, and compares the output with that of a real cluster (v1.36.2, three
  * kubelets with containerd). In a session file, `  $ ` starts a command, `  > ` continues it, the output follows, and `

@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag full
 /** The commands that a block shares with a watch and a lab. */
 import type { WorkloadChart } from '#scenes/frames'
 import { describe, expect, it } from 'vitest'

@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag full
 import { expect, it } from 'vitest'
 import { getArrivalTime } from '../../chart-timing.ts'
 import { ANTI_AFFINITY, BUDGET, createNodes, createPod, createWorkload, LABS } from './example-labs.ts'

@@ -5,6 +5,7 @@ import { readMessages } from '#client/catalogs'
 import { fitsCaption } from '#client/translate'
 import { VIEW_SIZE } from '#scenes/size'
 import { getMaxSteps } from '#scenes/slide'
+import { isFullRun } from '../../../../compiler/test/sweep.ts'
 import { listTextBounds } from '../../../../scenes/test/measure-marks.ts'
 import { resolveControlsOptions } from '../../../src/controls/resolve-controls-options.ts'
 import { drawPortraitScene } from '../../../src/draw-scene.ts'
@@ -87,7 +88,10 @@ function listUnreadableTexts({ parts }: StepDrawing): string[] {
   return [...covering.map(({ text }) => text), ...small.map(({ id }) => id)]
 }
 
-describe.each(Object.keys(LABS) as (keyof typeof LABS)[])('the lab "%s"', name => {
+/** The crowded lab takes longer than all others together. */
+const LAB_NAMES = (Object.keys(LABS) as (keyof typeof LABS)[]).filter(name => isFullRun || name !== 'crowded')
+
+describe.each(LAB_NAMES)('the lab "%s"', name => {
   it('explains its last decision on one page, which fits a slide and a phone', async () => {
     const { frames, charts, captions, drawings, translate, renderers } = await playLab(LABS[name])
     const [caption, shown] = OUTCOMES[name]

@@ -1,3 +1,4 @@
+// @module-tag full
 import type { SpawnSyncReturns } from 'node:child_process'
 import { Buffer } from 'node:buffer'
 import { spawnSync } from 'node:child_process'

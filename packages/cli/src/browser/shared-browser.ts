@@ -1,4 +1,4 @@
-import type { Browser, BrowserContextOptions, Page } from 'playwright-core'
+import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core'
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import { setImmediate } from 'node:timers/promises'
@@ -77,11 +77,18 @@ function withOpenTimeout<T>(opening: Promise<T>): Promise<T> {
   return withTimeout(opening, OPEN_TIMEOUT_SECONDS, 'opening a page', 'Try again when the machine is less busy')
 }
 
+async function createContext(browser: Browser, options: BrowserContextOptions): Promise<BrowserContext> {
+  const context = await browser.newContext(options)
+  // Chromium's offline mode sometimes lets a request through just after the browser has started.
+  if (options.offline) await context.route(/^https?:/, route => route.abort('internetdisconnected'))
+  return context
+}
+
 /** Starts opening a page in the preloaded browser. The next {@link withPage} with the same options gets it. */
 export async function preloadPage(options: BrowserContextOptions): Promise<void> {
   const shared = scope.getStore()
   const context = await shared?.browser
-    ?.then(browser => withOpenTimeout(browser.newContext(options)))
+    ?.then(browser => withOpenTimeout(createContext(browser, options)))
     .catch(() => undefined)
   if (!shared || !context) return
   shared.preloaded = { options, page: context.newPage() }
@@ -99,7 +106,7 @@ async function openPage(shared: SharedBrowser, options: BrowserContextOptions): 
 
   shared.browser ??= import('./chromium.ts').then(({ launchChromium }) => launchChromium())
   const browser = await shared.browser
-  return withOpenTimeout(browser.newContext(options).then(context => context.newPage()))
+  return withOpenTimeout(createContext(browser, options).then(context => context.newPage()))
 }
 
 /** Runs work with a page in a browser context of its own, and closes it afterwards. */

@@ -16,11 +16,12 @@ async function serve(respond: RequestListener): Promise<string> {
 
 const serveHtml = (html: string) => serve((_, response) => response.setHeader('content-type', 'text/html').end(html))
 
-it('makes no request when it is offline', async () => {
+it.each([true, false])('makes no request when it is offline (Chromium applies its offline mode: %s)', async applies => {
   let requests = 0
   const url = await serve((_, response) => response.end(String(++requests)))
   const request = (url: string) => fetch(url, { mode: 'no-cors' }).then(() => 'sent', String)
   await withPage({ offline: true }, async page => {
+    if (!applies) await page.context().setOffline(false)
     expect(await page.evaluate(request, url)).toContain('Failed to fetch')
     await expect(page.goto(url)).rejects.toThrow('ERR_INTERNET_DISCONNECTED')
   })

@@ -35,7 +35,7 @@ it.runIf(process.platform !== 'win32')('shows its progress while npm packs the c
 
 it(
   'creates a project that contains and locks its dependency, and whose article has no problems',
-  { tags: 'full' },
+  { tags: 'full', timeout: 180_000 },
   () => {
     const parent = createProject()
     const next = expect.stringContaining('npx podium outline talk.md --minutes 10 --with')
@@ -56,24 +56,18 @@ it(
       stderr: '',
     })
   },
-  180_000,
 )
 
-it(
-  'adds an adaptation of the talk that has no problems, and publishes it',
-  { tags: 'full' },
-  () => {
-    const folder = createProject({ 'package.json': createManifest('github:acme/podium') })
-    const next = expect.stringContaining('npx podium present lessons/01-kubernetes.md')
-    expect(runInit('--talk', folder)).toMatchObject({ status: 0, stdout: next })
-    expect(readProject(folder)).not.toHaveProperty(['talk.md'])
-    expect(getWorkflowCommand(folder)).toContain('build lessons --output dist')
-    const { steps } = parse(readProject(folder)['.github/workflows/pages.yml']!).jobs.build
-    expect(JSON.stringify(steps)).toMatch(/fonts-noto-cjk.*podium build/)
-    expect(runPodium('check lessons --strict', folder)).toMatchObject({ status: 0, stderr: '' })
-  },
-  180_000,
-)
+it('adds an adaptation of the talk that has no problems, and publishes it', { tags: 'full', timeout: 180_000 }, () => {
+  const folder = createProject({ 'package.json': createManifest('github:acme/podium') })
+  const next = expect.stringContaining('npx podium present lessons/01-kubernetes.md')
+  expect(runInit('--talk', folder)).toMatchObject({ status: 0, stdout: next })
+  expect(readProject(folder)).not.toHaveProperty(['talk.md'])
+  expect(getWorkflowCommand(folder)).toContain('build lessons --output dist')
+  const { steps } = parse(readProject(folder)['.github/workflows/pages.yml']!).jobs.build
+  expect(JSON.stringify(steps)).toMatch(/fonts-noto-cjk.*podium build/)
+  expect(runPodium('check lessons --strict', folder)).toMatchObject({ status: 0, stderr: '' })
+})
 
 it('writes a workflow that stops at a marker that hides nothing', () => {
   const folder = createProject({

@@ -186,7 +186,7 @@ describe('the lab', () => {
 
   it.skipIf(!hasKubectl)(
     'matches the output of a real kubectl, except for ages (needs kubectl 1.34)',
-    { tags: 'full' },
+    { tags: 'full', timeout: 60_000 },
     async () => {
       const cluster = startMinikubeCluster()
       const served = await serveCluster(cluster, { clock: onDemandClock })
@@ -213,6 +213,5 @@ describe('the lab', () => {
       })
       expect(answered.map(normalize)).toEqual(lab.map(normalize))
     },
-    60_000,
   )
 })

@@ -109,7 +109,7 @@ describe.runIf(process.platform === 'linux')("an article's export", { timeout: 3
     await run.expectNoLeftovers()
   })
 
-  it('uses the same browser if the deck needs Slidev', { tags: 'full', tags: ['slow'] }, async () => {
+  it('uses the same browser if the deck needs Slidev', { tags: 'full' }, async () => {
     const run = startExport({ env: { PODIUM_RENDERER: 'slidev' } })
     expect(await run.result).toMatchObject({ status: 0, hasPdf: true })
     expect(run.listLaunches()).toHaveLength(1)

@@ -50,7 +50,7 @@ function describeEvent({ type, name, revision }: PrintedEvent, changes: readonly
 
 it.skipIf(!hasKubectl).each(['label', 'kubelets', 'long'] as const)(
   'shows the events that a real kubectl prints: %s',
-  { tags: 'full' },
+  { tags: 'full', timeout: 180_000 },
   async name => {
     const input = readWatchInput(OWN_WATCHES[name])!
     const recording = await recordWrites(input)
@@ -100,5 +100,4 @@ it.skipIf(!hasKubectl).each(['label', 'kubelets', 'long'] as const)(
       }
     }
   },
-  180_000,
 )

@@ -41,9 +41,11 @@ function assertNoConflicts({ path }: OutputFolder, root: string, names: readonly
       listParents(name).find(parent => statEntry(join(root, parent))?.isDirectory() === false) ??
       (!owned.has(name) && statEntry(join(root, name)) ? name : undefined)
     if (conflict !== undefined) {
+      // If only this file were moved, an old site's other pages would stay published.
+      const hint = owned.size === 0 ? '. If the folder is an old output without its manifest, move all of it' : ''
       throw new UserError(
         `${join(path, conflict)}: refusing to overwrite a file that Podium didn't generate. ` +
-          'Move it, or choose another folder with --output',
+          `Move it, or choose another folder with --output${hint}`,
       )
     }
   }

@@ -99,7 +99,8 @@ it('refuses a site without a manifest, whatever its service worker lists, and ch
   const worker = `const files = ["./","assets/a.js"]\nconst prefix = 'podium ' + registration.scope + ' '\n`
   const files = { ...USER_FILES, 'index.html': 'old', 'assets/a.js': 'old', 'sw.js': worker }
   const refusal =
-    "index.html: refusing to overwrite a file that Podium didn't generate. Move it, or choose another folder with --output"
+    "index.html: refusing to overwrite a file that Podium didn't generate. Move it, or choose another folder with --output. " +
+    'If the folder is an old output without its manifest, move all of it'
   writeFiles(site, files)
 
   expect(() => assertCanWriteSite(site, [])).toThrow(refusal)

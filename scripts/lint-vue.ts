@@ -43,8 +43,16 @@ function hasDirective(node: TemplateNode | undefined, name: string): boolean {
   return !!node && isElement(node) && node.props.some(prop => 'modifiers' in prop && prop.name === name)
 }
 
+function bindsProp(element: ElementNode, name: string): boolean {
+  return element.props.some(prop => 'modifiers' in prop && prop.name === 'bind' && prop.arg?.loc.source === name)
+}
+
+function setsHtml(node: TemplateNode | undefined): boolean {
+  return hasDirective(node, 'html') || (!!node && isElement(node) && bindsProp(node, 'innerHTML'))
+}
+
 function hasKey(element: ElementNode): boolean {
-  if (element.props.some(prop => 'modifiers' in prop && prop.rawName === ':key')) return true
+  if (bindsProp(element, 'key')) return true
   return element.tag === 'template' && element.children.filter(isElement).every(hasKey)
 }
 
@@ -58,12 +66,12 @@ function* checkTemplate(file: string, children: TemplateNode[]): Generator<Probl
   for (const [index, node] of nodes.entries()) {
     const location = { file, line: node.loc.start.line }
 
-    if (hasDirective(node, 'html') && !isSafeHtmlComment(nodes[index - 1])) {
+    if (setsHtml(node) && !isSafeHtmlComment(nodes[index - 1])) {
       const message =
         'v-html can run scripts. If Podium made or sanitized the markup, add <!-- safe-html: reason --> above.'
       yield { ...location, rule: 'podium(no-v-html)', message }
     }
-    if (isSafeHtmlComment(node) && !hasDirective(nodes[index + 1], 'html'))
+    if (isSafeHtmlComment(node) && !setsHtml(nodes[index + 1]))
       yield { ...location, rule: 'podium(unused-safe-html)', message: 'The next element has no v-html.' }
     if (!isElement(node)) continue
 

@@ -268,6 +268,8 @@ describe('templates', () => {
     ['<!-- safe-html: escaped -->\n<p />', ['1: podium(unused-safe-html)']],
     ['<p v-for="n in 3" />', ['1: podium(require-v-for-key)']],
     ['<p v-for="n in 3" :key="n" />', []],
+    ['<p v-for="n in 3" v-bind:key="n" />', []],
+    ['<p :innerHTML="text" />', ['1: podium(no-v-html)']],
     ['<p id="a" id="b" />', ['1: vue(syntax)']],
   ]
   for (const [template, expected] of cases) testFile('components/*.vue', `<template>${template}</template>`, expected)

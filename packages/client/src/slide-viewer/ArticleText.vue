@@ -98,7 +98,6 @@ onUnmounted(() => {
             {{ t('reveal') }}
           </button>
         </p>
-        <!-- This HTML comes from the compiler, which escapes the article's own tags. -->
         <!-- safe-html: rendered from passages that the compiler escaped -->
         <div v-else :lang="frontmatter.articleLang" :dir="frontmatter.articleLang && 'auto'" v-html="text ?? ''" />
         <p v-if="readingViewUrl">

@@ -36,7 +36,7 @@ function runCi(scripts: string[], failingScript = '', npm = MOCK_NPM) {
   })
   for (const name of readdirSync(programs)) chmodSync(join(programs, name), 0o755)
 
-  const env = { PATH: programs + delimiter + process.env.PATH, FAILING_SCRIPT: failingScript }
+  const env = { PATH: programs + delimiter + process.env.PATH, FAILING_SCRIPT: failingScript, CI: 'true' }
   const args = [resolveProjectPath('.ci/run'), ...scripts]
   const { status, stdout, stderr } = spawnSync('bash', args, { env, encoding: 'utf8' })
   return { status, stdout, stderr, ran: stdout.match(/(?<=^ran )[^,]+/gm)?.sort() }
@@ -83,6 +83,15 @@ describe.runIf(process.platform !== 'win32')('.ci/run (needs Bash)', () => {
   it('ends with the skipped and the failed tests', () => {
     const npm = `#!/bin/sh\n[ "$1" = ci ] || printf 'FAIL frogs\\nSKIP toads\\n' >> "$TEST_REPORT_FILE"\n`
     expect(runCi(['test'], '', npm).stdout).toMatch(/^SKIP toads\nFAIL frogs\ninstalled in \d+ s\ntest passed in /)
+  })
+
+  it.each([
+    ['needs pandoc', 1],
+    ['needs kubectl 1.34', 1],
+    ['needs POSIX permissions', 0],
+  ])('fails only if a skipped test lacks a program: %s', (reason, status) => {
+    const npm = `#!/bin/sh\n[ "$1" = ci ] || echo 'SKIP frogs: ${reason}' >> "$TEST_REPORT_FILE"\n`
+    expect(runCi(['test'], '', npm).status).toBe(status)
   })
 
   it('runs one part of the full suite', () => {

@@ -49,7 +49,7 @@ function describeEvent({ type, name, revision }: PrintedEvent, changes: readonly
 }
 
 it.skipIf(!hasKubectl).each(['label', 'kubelets', 'long'] as const)(
-  'shows the events that a real kubectl prints: %s',
+  'shows the events that a real kubectl prints: %s (needs kubectl 1.34)',
   { tags: 'full', timeout: 180_000 },
   async name => {
     const input = readWatchInput(OWN_WATCHES[name])!

@@ -91,7 +91,7 @@ function decodeEvent({ type, kv }: GatewayEvent): unknown[] {
   return [Number(kv.mod_revision), decode(kv.key), type ? undefined : decode(kv.value), kv.lease !== undefined]
 }
 
-it.skipIf(!program)('writes the same history as the real etcdctl', { timeout: 120_000 }, async () => {
+it.skipIf(!program)('writes the same history as the real etcdctl (needs etcd)', { timeout: 120_000 }, async () => {
   const etcd = await startEtcd(program!)
   const watch = openRealWatch(etcd, { create_request: { key: 'AA==', range_end: 'AA==', start_revision: 1 } })
   onTestFinished(async () => {
@@ -115,7 +115,7 @@ it.skipIf(!program)('writes the same history as the real etcdctl', { timeout: 12
   await expect.poll(listEvents, { timeout: 15_000 }).toEqual(expected)
 })
 
-it.skipIf(!program)('fails where the real etcdctl fails', { timeout: 120_000 }, async () => {
+it.skipIf(!program)('fails where the real etcdctl fails (needs etcd)', { timeout: 120_000 }, async () => {
   const etcd = await startEtcd(program!)
   onTestFinished(() => stopEtcd(etcd))
 

@@ -224,7 +224,7 @@ describe.concurrent('interactive mode', () => {
     await waitForObjectText(page, 'Deployment/web', /3/)
   })
 
-  it('keeps the presenter and audience windows in sync', { tags: 'full' }, async test => {
+  it('keeps the presenter and audience windows in sync', async test => {
     const { expect } = test
     const context = await createContext(test)
     const [presenter, projector] = [await openScene(context), await openScene(context)]
@@ -257,7 +257,7 @@ describe.concurrent('interactive mode', () => {
     await projector.locator('.live-cluster').waitFor({ state: 'detached' })
   })
 
-  it('works by touch on a phone', { tags: 'full' }, async test => {
+  it('works by touch on a phone', async test => {
     const { expect } = test
     const page = await openScene(await createContext(test, phone))
     await page.getByRole('button', { name: 'Live' }).tap()

@@ -1,4 +1,3 @@
-// @module-tag full
 /** The service worker on an unreliable network. The site has one hand-written lesson, so it needs no build. */
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
@@ -163,21 +162,25 @@ it.each([
   ['current', 'a 503', sendUnavailable],
   ['current', 'a 404', sendNotFound],
   ['9d3ebe8a', 'a dropped connection', drop],
-])('keeps the copy of the %s worker if %s interrupts an update, and resumes later', async (release, _, fault) => {
-  await publish('v1', release)
-  await downloadLesson()
+])(
+  'keeps the copy of the %s worker if %s interrupts an update, and resumes later',
+  { tags: 'full' },
+  async (release, _, fault) => {
+    await publish('v1', release)
+    await downloadLesson()
 
-  await publish('v2')
-  breakServer(fault, 'plain.js')
-  await sync('v2')
-  expect(await readCached('search.json')).toEqual(['index v2', 'index v2'])
-  expect(await readLessonOffline()).toBe('v1 v1 v1')
+    await publish('v2')
+    breakServer(fault, 'plain.js')
+    await sync('v2')
+    expect(await readCached('search.json')).toEqual(['index v2', 'index v2'])
+    expect(await readLessonOffline()).toBe('v1 v1 v1')
 
-  await syncUntilUpdated('v2')
-  expect(await readLessonOffline()).toBe('v2 v2 v2')
-  expect(await readCached('lesson/')).toHaveLength(1)
-  expect(requests.filter(path => path.includes('assets/v2'))).toHaveLength(1)
-})
+    await syncUntilUpdated('v2')
+    expect(await readLessonOffline()).toBe('v2 v2 v2')
+    expect(await readCached('lesson/')).toHaveLength(1)
+    expect(requests.filter(path => path.includes('assets/v2'))).toHaveLength(1)
+  },
+)
 
 it('keeps a newer page out of the old copy', async () => {
   await publish('v1')
@@ -189,7 +192,7 @@ it('keeps a newer page out of the old copy', async () => {
   expect(await readLessonOffline()).toBe('v1 v1 v1')
 })
 
-it('repairs the copy after the 9d3ebe8a worker has put a newer page into it', async () => {
+it('repairs the copy after the 9d3ebe8a worker has put a newer page into it', { tags: 'full' }, async () => {
   await publish('v1', '9d3ebe8a')
   await downloadLesson()
 
@@ -203,18 +206,22 @@ it('repairs the copy after the 9d3ebe8a worker has put a newer page into it', as
   expect(await readLessonOffline()).toBe('v2 v2 v2')
 })
 
-it.each(['current', '9d3ebe8a'])('repairs a copy that the %s worker left incomplete', async release => {
-  await publish('v1', release)
-  breakServer(drop, 'assets/')
-  await downloadLesson()
-  expect(await readLessonOffline()).toBe('v1 v1')
+it.each(['current', '9d3ebe8a'])(
+  'repairs a copy that the %s worker left incomplete',
+  { tags: 'full' },
+  async release => {
+    await publish('v1', release)
+    breakServer(drop, 'assets/')
+    await downloadLesson()
+    expect(await readLessonOffline()).toBe('v1 v1')
 
-  await publish('v1')
-  await syncUntilUpdated('v1')
-  expect(await readLessonOffline()).toBe('v1 v1 v1')
-})
+    await publish('v1')
+    await syncUntilUpdated('v1')
+    expect(await readLessonOffline()).toBe('v1 v1 v1')
+  },
+)
 
-it('updates on a host that never serves one of the files, and keeps a watched video', async () => {
+it('updates on a host that never serves one of the files, and keeps a watched video', { tags: 'full' }, async () => {
   await publish('v1')
   breakServer(sendNotFound, '_redirects')
   await downloadLesson()
@@ -234,7 +241,7 @@ it('updates on a host that never serves one of the files, and keeps a watched vi
 it.each([
   ['a complete copy in full', true, 'v2 v2 v2'],
   ['only the page of a partial copy', false, 'v2'],
-])('with data saver, updates %s', async (_, isComplete, expected) => {
+])('with data saver, updates %s', { tags: 'full' }, async (_, isComplete, expected) => {
   await publish('v1')
   await home.evaluate(async () => void (await navigator.serviceWorker.register('lesson/sw.js')))
   await (isComplete ? downloadLesson() : waitForActivation())
@@ -251,7 +258,7 @@ it.each([
   ['stalls', stall],
   ['stalls after the headers', stallInBody],
   ['answers 503', sendUnavailable],
-])('uses the copy after one request if the server %s', async (_, fault) => {
+])('uses the copy after one request if the server %s', { tags: 'full' }, async (_, fault) => {
   await publish('v1')
   await downloadLesson()
 
@@ -290,7 +297,7 @@ it('deletes an unlisted lesson only if the list is current', async () => {
   expect(await readCached('lesson/')).toEqual([])
 })
 
-it('skips a version whose update failed', async () => {
+it('skips a version whose update failed', { tags: 'full' }, async () => {
   await publish('v1')
   await downloadLesson()
 
@@ -304,7 +311,7 @@ it('skips a version whose update failed', async () => {
   expect(await readCached('lesson/')).toHaveLength(1)
 })
 
-it('keeps the copy if a login page interrupts an update', async () => {
+it('keeps the copy if a login page interrupts an update', { tags: 'full' }, async () => {
   await publish('v1')
   await downloadLesson()
 
@@ -314,7 +321,7 @@ it('keeps the copy if a login page interrupts an update', async () => {
   expect(await readLessonOffline()).toBe('v1 v1 v1')
 })
 
-it('keeps the copy if the host answers a missing script with its home page', async () => {
+it('keeps the copy if the host answers a missing script with its home page', { tags: 'full' }, async () => {
   await publish('v1')
   await downloadLesson()
 

@@ -35,7 +35,7 @@ function createShortTalk() {
   return { clone, write, run, configure }
 }
 
-it('leaves slides.md as it is, whatever the compilation fails on', { tags: 'full', timeout: 600_000 }, () => {
+it('leaves slides.md as it is, whatever the compilation fails on', { timeout: 600_000 }, () => {
   const { clone, write, run, configure } = createShortTalk()
 
   function expectFailure(args: string[], message: string): void {

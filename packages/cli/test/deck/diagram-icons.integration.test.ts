@@ -1,4 +1,3 @@
-// @module-tag full
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
@@ -27,6 +26,7 @@ async function render(project: string, source: string) {
 
 it.each(sampleCases([ARCHITECTURE, FLOWCHART]))(
   'draws the icon of %j once its pack is installed, and after an update',
+  { tags: 'full' },
   async source => {
     const project = createProject({})
     expect((await render(project, source)).problems).toEqual([

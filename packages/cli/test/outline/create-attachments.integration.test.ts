@@ -62,52 +62,47 @@ describe('createAttachments', () => {
     expect(await listColours(attachments[1]!)).toEqual([WHITE])
   })
 
-  it(
-    'makes room for the selected slides, and renders them from memory without a network',
-    { tags: 'full' },
-    async () => {
-      const names = Array.from({ length: 21 }, (_, index) => `${index + 1}.svg`)
-      const folder = createProject({
-        ...Object.fromEntries(names.map(name => [name, createSvg('blue')])),
-        'red.svg': createSvg('red'),
-        'post.md': `# Post\n\n${names.map(name => `![Chart](${name})`).join('\n\n')}\n`,
-        'post.outline.md':
-          '---\nsource: post.md\n---\n\n## A\n\n![](red.svg)\n\n## B\n\n![](1.svg)\n\n## C\n\nREMOTE\n',
-      })
-      const parent = createProject()
-      const outDir = join(parent, 'deck')
-      const sources = await loadDeckSources(locate(folder, 'post.outline.md'))
-      const compiled = await compileSources(sources, join(outDir, 'slides.md'), { outDir, check: true })
-      rmSync(sources.path)
-      const files = readProject(folder)
+  it('makes room for the selected slides, and renders them from memory without a network', async () => {
+    const names = Array.from({ length: 21 }, (_, index) => `${index + 1}.svg`)
+    const folder = createProject({
+      ...Object.fromEntries(names.map(name => [name, createSvg('blue')])),
+      'red.svg': createSvg('red'),
+      'post.md': `# Post\n\n${names.map(name => `![Chart](${name})`).join('\n\n')}\n`,
+      'post.outline.md': '---\nsource: post.md\n---\n\n## A\n\n![](red.svg)\n\n## B\n\n![](1.svg)\n\n## C\n\nREMOTE\n',
+    })
+    const parent = createProject()
+    const outDir = join(parent, 'deck')
+    const sources = await loadDeckSources(locate(folder, 'post.outline.md'))
+    const compiled = await compileSources(sources, join(outDir, 'slides.md'), { outDir, check: true })
+    rmSync(sources.path)
+    const files = readProject(folder)
 
-      const onRequest = vi.fn()
-      const server = createServer((_, response) => response.end()).on('request', onRequest)
-      const { url, close } = await startLocalServer(server, { base: '/' })
-      onTestFinished(close)
-      compiled.deck.text = compiled.deck.text.replaceAll('REMOTE', `![](${url}a.png)`)
+    const onRequest = vi.fn()
+    const server = createServer((_, response) => response.end()).on('request', onRequest)
+    const { url, close } = await startLocalServer(server, { base: '/' })
+    onTestFinished(close)
+    compiled.deck.text = compiled.deck.text.replaceAll('REMOTE', `![](${url}a.png)`)
 
-      const numbers = new Map([0, 2, 3].map(index => [index, index + 5]))
-      const { attachments, omitted } = await createAttachments(sources.cited!, { compiled, numbers })
+    const numbers = new Map([0, 2, 3].map(index => [index, index + 5]))
+    const { attachments, omitted } = await createAttachments(sources.cited!, { compiled, numbers })
 
-      expect(attachments).toHaveLength(20)
-      expect(attachments[19]).toMatchObject({ name: 'slides-1.png', description: 'slides 5, 7 and 8' })
-      expect(omitted).toEqual(['20.svg (more than 20 images)', '21.svg (more than 20 images)'])
+    expect(attachments).toHaveLength(20)
+    expect(attachments[19]).toMatchObject({ name: 'slides-1.png', description: 'slides 5, 7 and 8' })
+    expect(omitted).toEqual(['20.svg (more than 20 images)', '21.svg (more than 20 images)'])
 
-      const colours = await listColours(attachments[19]!)
-      expect(colours).toContain(BLUE)
-      expect(colours).not.toContain(RED)
+    const colours = await listColours(attachments[19]!)
+    expect(colours).toContain(BLUE)
+    expect(colours).not.toContain(RED)
 
-      const few = await createAttachments(sources.cited!, { compiled, numbers }, { maxImages: 2 })
-      expect(few.attachments.map(({ name }) => name)).toEqual(['figure-1.jpg', 'slides-1.png'])
-      expect(few.attachments[0]!.description).toMatch(/A is 1\.svg, .*F is 6\.svg$/)
-      expect(few.omitted[0]).toBe('7.svg (more than 2 images)')
+    const few = await createAttachments(sources.cited!, { compiled, numbers }, { maxImages: 2 })
+    expect(few.attachments.map(({ name }) => name)).toEqual(['figure-1.jpg', 'slides-1.png'])
+    expect(few.attachments[0]!.description).toMatch(/A is 1\.svg, .*F is 6\.svg$/)
+    expect(few.omitted[0]).toBe('7.svg (more than 2 images)')
 
-      expect(onRequest).not.toHaveBeenCalled()
-      expect(readProject(folder)).toEqual(files)
-      expect(readdirSync(parent)).toEqual([])
-    },
-  )
+    expect(onRequest).not.toHaveBeenCalled()
+    expect(readProject(folder)).toEqual(files)
+    expect(readdirSync(parent)).toEqual([])
+  })
 
   it('adds one image of the classes in three themes, if the figures leave room', { tags: 'full' }, async () => {
     const folder = createProject({ 'post.md': '# Post\n\n![Chart](red.svg)\n', 'red.svg': createSvg('red') })

@@ -101,5 +101,6 @@ it('adds each kind of failure to those of earlier suites', () => {
     'FAIL hook.test.js > pond: no setup',
     'FAIL import.test.js: no import',
     'FAIL test.test.js > fails: two lines',
+    'SKIP hook.test.js > pond > a: filtered out, or its setup failed',
   ])
 })
